@@ -4,6 +4,7 @@ import dev.reseat.reload.Check;
 import dev.reseat.reload.LeftOut;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadTarget.Connections.Config;
 import dev.reseat.reload.advice.ExposedNeighbors;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextConnectionMove;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Plans each step that could follow a run, and keeps those that can be sent. Use it once.
@@ -51,6 +53,9 @@ final class NextStepPlanner {
     /// The steps that are offered but never recommended, because mounts that work may go down with them, or because they have
     /// failed already.
     private final List<FollowUp> harmful = new ArrayList<>();
+
+    /// The ways back to a build that has failed. They are never recommended either, but they leave nothing to do.
+    private final List<FollowUp> relapses = new ArrayList<>();
 
     private final Set<ManualStep> warnings = new LinkedHashSet<>();
 
@@ -96,7 +101,10 @@ final class NextStepPlanner {
         Recommendation best =
                 Recommendation.of(
                         series,
-                        offers.stream().map(Offer::step).filter(s -> !harmful.contains(s)).toList(),
+                        offers.stream()
+                                .map(Offer::step)
+                                .filter(s -> !harmful.contains(s) && !relapses.contains(s))
+                                .toList(),
                         Stream.concat(stopped.stream(), harmful.stream()).toList());
         List<ManualStep> elsewhere = ManualSteps.elsewhere(series.downElsewhere(now));
         if (best instanceof Recommendation.Nothing && !elsewhere.isEmpty()) {
@@ -163,6 +171,9 @@ final class NextStepPlanner {
                     || (repairs(step) && (failedAgain || manualSteps.needsNewerBuild()))) {
                 harmful.add(step);
             }
+            if (step.kind() == Kind.GO_BACK && !nothingWorks(plan)) {
+                Repair.repeatedBy(plan, now.failures()).ifPresent(f -> first.add(relapse(step, f)));
+            }
             offers.add(new Offer(step, first, plan.fails()));
             return;
         }
@@ -178,6 +189,33 @@ final class NextStepPlanner {
             reasons.forEach(
                     why -> instead.add(new ManualStep(ManualStep.Kind.REMOVE_OBSTACLE, why)));
         }
+    }
+
+    /// Returns true if all that a way back reaches has just failed, so that no build can make it worse.
+    private boolean nothingWorks(ReloadPlan back) {
+        if (!back.mounts().isEmpty()) {
+            return series.earlier().isEmpty() && Recommendation.failedEverywhere(run);
+        }
+        Set<Config> down =
+                connections.down().stream()
+                        .map(d -> d.result().connection())
+                        .collect(Collectors.toSet());
+        return back.connections().stream().allMatch(c -> down.contains(c.config()));
+    }
+
+    /// Keeps a way back from being recommended, and says why.
+    private ManualStep relapse(FollowUp back, FailedReload failure) {
+        String build = failure.plugin() + " " + failure.tried().label();
+        String subject = failure.subject(run.plan().origin().namespace());
+        relapses.add(back);
+        if (AttentionNeeded.after(run)) {
+            notes.add(
+                    "Going back would start %s, which has failed for %s."
+                            .formatted(build, subject));
+        }
+        return new ManualStep(
+                ManualStep.Kind.REMOVE_CAUSE,
+                "Fix what made %s fail before you go back.".formatted(build));
     }
 
     /// Says why a plan can't be sent. For a plan without mounts, the first one that was left out gives the reason.

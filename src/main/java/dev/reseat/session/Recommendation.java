@@ -144,7 +144,7 @@ public sealed interface Recommendation {
     }
 
     /// Returns true if the new version works nowhere. At chosen nodes it may work elsewhere, and a step-down tries none.
-    private static boolean failedEverywhere(ReloadRun run) {
+    static boolean failedEverywhere(ReloadRun run) {
         return run.verdict().orElseThrow().word() == Verdict.Word.FAILED
                 && !run.plan().mounts().isEmpty()
                 && run.plan().choice().nodes().isEmpty()

@@ -16,12 +16,19 @@ import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.NodeRole;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -111,16 +118,18 @@ class AdviceFromMemoryTest {
     }
 
     /// Leaves `crm/` set to the build that `billing/` can't initialize.
-    private void canaryFails() throws JournalException {
+    private ReloadRun canaryFails() throws JournalException {
         rig.remove("payroll/");
-        rig.record(
-                rig.plan("billing/", "crm/"),
-                r ->
-                        r.sent(0)
-                                .answered(0, FailureRig.failed("billing/"))
-                                .seen(0, 0, Plans.NEW)
-                                .closed());
+        ReloadRun run =
+                rig.record(
+                        rig.plan("billing/", "crm/"),
+                        r ->
+                                r.sent(0)
+                                        .answered(0, FailureRig.failed("billing/"))
+                                        .seen(0, 0, Plans.NEW)
+                                        .closed());
         rig.runs("billing/", Plans.NEW);
+        return run;
     }
 
     @Test
@@ -168,5 +177,85 @@ class AdviceFromMemoryTest {
         NextSteps next = session.nextSteps(session.series(run), session.read());
 
         assertEquals(NextStep.Kind.HEAL, next.recommended().orElseThrow().kind());
+    }
+
+    /// Records a move away from the build that has failed, which the user makes instead of going back.
+    private ReloadRun retreat(Answer answer) throws JournalException {
+        ReloadPlan plan =
+                rig.plan(Plans.moving(rig.choice(Pace.CAREFUL, "billing/"), Plans.OLD.version()));
+        PluginBuild shown = answer instanceof Answer.Failed ? Plans.NEW : Plans.OLD;
+        int reload = plan.steps().size() - 1;
+        ReloadRun run =
+                rig.record(
+                        plan,
+                        r -> {
+                            IntStream.range(0, reload).forEach(step -> r.sent(step).done(step));
+                            r.sent(reload).answered(reload, answer).seen(0, 0, shown).closed();
+                            if (answer instanceof Answer.Lost) {
+                                r.checkedAgain();
+                            }
+                        });
+        rig.put(Example.mount("billing/", "docs", Plans.OLD.version(), shown));
+        return run;
+    }
+
+    @Test
+    void aMountThatMayWorkIsNotLedBackToABuildThatHasFailedOnIt() throws JournalException {
+        rig.failsToInitialize("billing/");
+        retreat(RecordedCalls.LOST);
+
+        NextSteps next = next(retreat(RecordedCalls.LOST));
+
+        assertEquals(new Recommendation.Check(), next.best());
+        assertEquals(Optional.empty(), next.givenUp());
+        assertEquals(1, next.of(NextStep.Kind.GO_BACK).size(), "the user may still choose it");
+        assertTrue(
+                next.notes()
+                        .contains(
+                                "Going back would start docs v2.0.0, which has failed for billing/."));
+    }
+
+    @Test
+    void aMountThatWorksNowhereLosesNothingByGoingBack() throws JournalException {
+        rig.failsToInitialize("billing/");
+
+        assertEquals(
+                NextStep.Kind.GO_BACK, recommended(retreat(FailureRig.failed("billing/"))).kind());
+    }
+
+    @Test
+    void aGoodMoveAwayFromAFailedBuildLeavesNothingToDo() throws JournalException {
+        rig.failsToInitialize("billing/");
+
+        NextSteps next = next(retreat(RecordedCalls.DONE));
+
+        assertEquals(new Recommendation.Nothing(), next.best());
+        assertEquals(List.of(), next.notes());
+    }
+
+    @Test
+    void continuingRestartsNoMountThatAPinHasTakenBack() throws JournalException {
+        ReloadRun run = canaryFails();
+        Catalog.Pin pin = new Catalog.Pin(PluginType.SECRET, "docs", Plans.OLD.version());
+        rig.databases(new Catalog(Plans.ROWS, List.of(pin)));
+        rig.runs("billing/", Plans.OLD);
+
+        NextStep rest = (NextStep) next(run).of(NextStep.Kind.CONTINUE).getFirst().step();
+
+        assertEquals(List.of(new MountPath("crm/")), rest.mounts());
+    }
+
+    @Test
+    void aMountWhoseVersionIsGoneIsNotLedToABuildThatHasFailedOnIt() throws JournalException {
+        rig.failsToInitialize("billing/");
+        retreat(RecordedCalls.DONE);
+        rig.databases(new Catalog(List.of(Plans.ROWS.getLast()), List.of()));
+        Assessment now = rig.session().read();
+        Assessment.Assessed mount = now.mount(new MountPath("billing/")).orElseThrow();
+
+        assertEquals(Optional.empty(), NextStep.revive(now, mount, List.of(Plans.NEW)));
+        assertTrue(
+                NextStep.revive(Assessment.of(now.snapshot()), mount, List.of()).isPresent(),
+                "only the memory prevents it");
     }
 }

@@ -371,4 +371,30 @@ class FailedConnectionTest {
         rig.pass(Duration.ofDays(1));
         assertEquals(List.of(), rig.session().read().failures().old());
     }
+
+    @Test
+    void aConnectionThatMayWorkIsNotLedBackToAVersionThatHasFailedOnIt() throws JournalException {
+        ReloadRun first =
+                rig.record(
+                        rig.plan(
+                                ChoiceBuilder.of(
+                                        new Connections("pg", OLD.version(), List.of(PAYROLL)))),
+                        r -> {
+                            r.sent(0).done(0).sent(1).answered(1, RecordedCalls.LOST).closed();
+                            r.checkedAgain();
+                        });
+        pinned(OLD, running("payroll", OLD));
+        ReloadRun retry =
+                rig.record(
+                        rig.plan(
+                                ChoiceBuilder.of(
+                                        next(first).recommended().orElseThrow().step(),
+                                        Pace.CAREFUL)),
+                        r -> {
+                            r.sent(0).answered(0, RecordedCalls.LOST).closed();
+                            r.checkedAgain();
+                        });
+
+        assertEquals(new Recommendation.Check(), next(retry).best());
+    }
 }

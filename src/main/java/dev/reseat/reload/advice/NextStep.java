@@ -174,7 +174,7 @@ public record NextStep(
     }
 
     /// Returns the way out of a mount that is down, or that can't start again because the catalog lacks its version. Whoever broke
-    /// it: it returns to a version that it ran, or moves to one that is registered in place of its own.
+    /// it: it returns to a version that it ran, or moves to one that is registered in place of its own. Skips builds that have failed on it.
     ///
     /// @param ranWell builds that it is known to have run, the newest first
     public static Optional<NextStep> revive(
@@ -190,7 +190,15 @@ public record NextStep(
         List<MountPath> paths = List.of(mount.mount().path());
         ReloadScope scope =
                 now.snapshot().traits().offersGlobal() ? ReloadScope.GLOBAL : ReloadScope.LOCAL;
-        return builds.flatMap(build -> WayBack.to(now, mount.mount(), build).stream())
+        List<FailedReload> failed =
+                now.failures()
+                        .ever()
+                        .filter(f ->
+                                f.mount().equals(mount.location())
+                                        && f.isAbout(mount.mount().accessor()))
+                        .toList();
+        return builds.filter(build -> failed.stream().noneMatch(f -> f.tried(build)))
+                .flatMap(build -> WayBack.to(now, mount.mount(), build).stream())
                 .findFirst()
                 .map(version -> new NextStep(Kind.GO_BACK, paths, scope, List.of(), version));
     }

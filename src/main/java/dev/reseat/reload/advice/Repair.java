@@ -1,6 +1,7 @@
 package dev.reseat.reload.advice;
 
 import dev.reseat.reload.PlannedConnection;
+import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.vault.plugins.MountLocation;
@@ -13,6 +14,7 @@ import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -66,6 +68,30 @@ public final class Repair {
         return open.stream()
                 .filter(f -> onWorking.stream().anyMatch(start -> start.isOf(f)))
                 .findFirst();
+    }
+
+    /// Finds a failure that a plan may repeat, because it starts the same build on the same mount or connection.
+    public static Optional<FailedReload> repeatedBy(ReloadPlan plan, FailedReloads known) {
+        Map<MountPath, List<FailedReload>> failed =
+                known.ever()
+                        .filter(f -> f.mount().namespace().equals(plan.origin().namespace()))
+                        .collect(Collectors.groupingBy(f -> f.mount().path()));
+        for (PlannedMount m : plan.mounts()) {
+            for (FailedReload f : failed.getOrDefault(m.path(), List.of())) {
+                if (f.isAbout(m.accessor()) && f.tried(ReloadPlan.starts(plan.choice(), m))) {
+                    return Optional.of(f);
+                }
+            }
+        }
+        for (PlannedConnection c : plan.connections()) {
+            PluginBuild starts = c.starts();
+            for (FailedReload f : failed.getOrDefault(c.config().engine(), List.of())) {
+                if (starts != null && f.tried(starts) && f.connection().equals(c.config().name())) {
+                    return Optional.of(f);
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     private record Start(PluginType type, String plugin, PluginBuild build) {

@@ -36,6 +36,11 @@ public record FailedReloads(
         return Stream.of(standing, old, unanswered).flatMap(List::stream);
     }
 
+    /// Returns the failures whose build hasn't succeeded there since, whatever runs there now.
+    public Stream<FailedReload> ever() {
+        return Stream.concat(open(), past.stream()).filter(f -> !f.unanswered());
+    }
+
     /// Adds the failures of a mount to its state. What the cluster shows itself keeps its name.
     static MountState state(MountState shown, List<FailedReload> failures) {
         String sentence = sentence(failures);

@@ -10,6 +10,7 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.advice.Ledger;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.Mount;
@@ -26,6 +27,8 @@ import org.junit.jupiter.api.TestFactory;
 @Tag("pictures")
 class FailedReloadPicturesTest {
     private static final String CAUSE = "schema 2 needs a migration";
+    private static final Answer ERROR =
+            new Answer.Failed(500, CAUSE, List.of(new Answer.Item("payroll/", CAUSE)));
     private static final MountPath PAYROLL = new MountPath("payroll/");
     private static final List<MountPath> BOTH = List.of(new MountPath("billing/"), PAYROLL);
 
@@ -44,15 +47,53 @@ class FailedReloadPicturesTest {
                 Plans.ofMounts(
                         before, ReloadScope.LOCAL, Pace.CAREFUL, before.mounts().subList(1, 2)),
                 _ -> {});
-        earlier.sent(0)
-                .answered(
-                        0,
-                        new Answer.Failed(500, CAUSE, List.of(new Answer.Item("payroll/", CAUSE))))
-                .seen(0, 0, Plans.NEW)
-                .closed();
+        earlier.sent(0).answered(0, ERROR).seen(0, 0, Plans.NEW).closed();
         SampleWindow window = SampleWindow.staging(cluster(Plans.NEW));
         window.runs.remembering(Ledger.of(earlier.run()));
         return window.show(cluster(Plans.NEW));
+    }
+
+    private static ClusterSnapshot openBao(Mount... mounts) {
+        return Example.snapshot(Example.BAO_2_7, List.of(mounts), Plans.ROWS);
+    }
+
+    private static Mount docs(String path, PluginBuild set, PluginBuild running) {
+        return Example.mount(path, "docs", set.version(), running);
+    }
+
+    /// Plays a reload at one node, which answers with the plugin's error.
+    private static ReloadRun failedAt(int node) {
+        FakeRuns earlier = FakeRuns.willing().at(SampleCluster.READ.minusSeconds(600));
+        earlier.start(
+                Plans.atNodes(
+                        openBao(docs("payroll/", Plans.NEW, Plans.OLD)),
+                        List.of(Example.threeNodes().get(node))),
+                _ -> {});
+        earlier.sent(0).answered(0, ERROR).seen(0, 0, Plans.NEW).closed();
+        return earlier.run();
+    }
+
+    private static SampleWindow failedOnStandby() {
+        ClusterSnapshot now =
+                openBao(
+                        docs("billing/", Plans.NEW, Plans.OLD),
+                        docs("payroll/", Plans.NEW, Plans.NEW));
+        SampleWindow window = SampleWindow.staging(now);
+        window.runs.remembering(Ledger.of(failedAt(2)));
+        return window.show(now);
+    }
+
+    private static SampleWindow setBack() {
+        return SampleWindow.staging(openBao(docs("payroll/", Plans.OLD, Plans.NEW)));
+    }
+
+    /// The mount leaves the version that has failed, and goes down on one standby.
+    private static void retreat(SampleWindow window) {
+        window.begin(List.of(PAYROLL));
+        window.runs.at(SampleCluster.READ.minusSeconds(60)).sent(0).done(0);
+        window.runs.seen(0, 0, Plans.OLD).seen(0, 1, Plans.OLD).down(0, 2).closed();
+        window.runs.remembering(Ledger.of(failedAt(0), window.runs.run()));
+        window.show(openBao(docs("payroll/", Plans.OLD, Plans.OLD)));
     }
 
     @TestFactory
@@ -91,6 +132,26 @@ class FailedReloadPicturesTest {
                         BlueStaysBlueTest::rejected,
                         w -> w.choose(List.of()).parts.reload().change(BlueStaysBlueTest.MOVE),
                         "This version has failed before"),
+                picture(
+                        "failed-on-standby",
+                        FailedReloadPicturesTest::failedOnStandby,
+                        w -> w.choose(BOTH),
+                        "Reload payroll/ on that node first."),
+                picture(
+                        "failed-way-back",
+                        FailedReloadPicturesTest::setBack,
+                        FailedReloadPicturesTest::retreat,
+                        "Going back would start docs v2.0.0"),
+                small(
+                        "failed-on-standby",
+                        FailedReloadPicturesTest::failedOnStandby,
+                        w -> w.choose(BOTH),
+                        "Reload payroll/ on that node first."),
+                small(
+                        "failed-way-back",
+                        FailedReloadPicturesTest::setBack,
+                        FailedReloadPicturesTest::retreat,
+                        "Going back would start docs v2.0.0"),
                 small(
                         "failed-confirm",
                         FailedReloadPicturesTest::failed,
