@@ -54,7 +54,7 @@ final class NextStepPlanner {
     /// failed already.
     private final List<FollowUp> harmful = new ArrayList<>();
 
-    /// The ways back to a build that has failed. They are never recommended either, but they leave nothing to do.
+    /// The ways back to a build that may have failed. They are never recommended either, but they hold up no other step.
     private final List<FollowUp> relapses = new ArrayList<>();
 
     private final Set<ManualStep> warnings = new LinkedHashSet<>();
@@ -107,7 +107,8 @@ final class NextStepPlanner {
                                 .toList(),
                         Stream.concat(stopped.stream(), harmful.stream()).toList());
         List<ManualStep> elsewhere = ManualSteps.elsewhere(series.downElsewhere(now));
-        if (best instanceof Recommendation.Nothing && !elsewhere.isEmpty()) {
+        boolean withheld = !relapses.isEmpty() && AttentionNeeded.after(run);
+        if (best instanceof Recommendation.Nothing && (withheld || !elsewhere.isEmpty())) {
             best = new Recommendation.Check();
         }
         boolean checks = best instanceof Recommendation.Check;
@@ -171,8 +172,9 @@ final class NextStepPlanner {
                     || (repairs(step) && (failedAgain || manualSteps.needsNewerBuild()))) {
                 harmful.add(step);
             }
-            if (step.kind() == Kind.GO_BACK && !nothingWorks(plan)) {
-                Repair.repeatedBy(plan, now.failures()).ifPresent(f -> first.add(relapse(step, f)));
+            // The rest of a way back concerns only mounts that run its build already.
+            if (step.kind() == Kind.GO_BACK && !series.wentBack() && !nothingWorks(plan)) {
+                doubt(plan).ifPresent(why -> first.add(relapse(step, why)));
             }
             offers.add(new Offer(step, first, plan.fails()));
             return;
@@ -194,7 +196,9 @@ final class NextStepPlanner {
     /// Returns true if all that a way back reaches has just failed, so that no build can make it worse.
     private boolean nothingWorks(ReloadPlan back) {
         if (!back.mounts().isEmpty()) {
-            return series.earlier().isEmpty() && Recommendation.failedEverywhere(run);
+            return series.earlier().isEmpty()
+                    && run.plan().choice().earlier().isEmpty()
+                    && Recommendation.failedEverywhere(run);
         }
         Set<Config> down =
                 connections.down().stream()
@@ -203,19 +207,24 @@ final class NextStepPlanner {
         return back.connections().stream().allMatch(c -> down.contains(c.config()));
     }
 
-    /// Keeps a way back from being recommended, and says why.
-    private ManualStep relapse(FollowUp back, FailedReload failure) {
-        String build = failure.plugin() + " " + failure.tried().label();
-        String subject = failure.subject(run.plan().origin().namespace());
+    /// Says why the build of a way back may fail. Empty if the memory has nothing against it.
+    private Optional<String> doubt(ReloadPlan back) {
+        Namespace here = run.plan().origin().namespace();
+        return Repair.repeatedBy(back, now.failures())
+                .map(f ->
+                        "Going back would start %s %s, which has failed for %s."
+                                .formatted(f.plugin(), f.tried().label(), f.subject(here)))
+                .or(() -> Optional.of(now.failures().unread()).filter(why -> !why.isEmpty()));
+    }
+
+    /// Keeps a way back from being recommended.
+    private ManualStep relapse(FollowUp back, String why) {
         relapses.add(back);
         if (AttentionNeeded.after(run)) {
-            notes.add(
-                    "Going back would start %s, which has failed for %s."
-                            .formatted(build, subject));
+            notes.add(why);
         }
         return new ManualStep(
-                ManualStep.Kind.REMOVE_CAUSE,
-                "Fix what made %s fail before you go back.".formatted(build));
+                ManualStep.Kind.REMOVE_CAUSE, "Make sure that the earlier version works.");
     }
 
     /// Says why a plan can't be sent. For a plan without mounts, the first one that was left out gives the reason.

@@ -169,10 +169,7 @@ class AdviceFromMemoryTest {
     @Test
     void aNeighborIsRepairedAlsoIfTheHistoryCannotBeRead() throws JournalException {
         ReloadRun run = succeeds("billing/", neighbor("crm/"));
-        Session session =
-                rig.session(() -> {
-                    throw new JournalException("The disk is gone.", new IllegalStateException());
-                });
+        Session session = withoutHistory();
 
         NextSteps next = session.nextSteps(session.series(run), session.read());
 
@@ -257,5 +254,84 @@ class AdviceFromMemoryTest {
         assertTrue(
                 NextStep.revive(Assessment.of(now.snapshot()), mount, List.of()).isPresent(),
                 "only the memory prevents it");
+    }
+
+    @Test
+    void aRunThatCannotBeReadMayBeTheFailureOfTheEarlierVersion() throws JournalException {
+        rig.runs("billing/", Plans.NEW);
+        retreat(RecordedCalls.LOST);
+        ReloadRun run = retreat(RecordedCalls.LOST);
+        assertEquals(NextStep.Kind.GO_BACK, recommended(run).kind());
+        Session blind = withoutHistory();
+
+        NextSteps next = blind.nextSteps(rig.session().series(run), blind.read());
+
+        assertEquals(new Recommendation.Check(), next.best());
+    }
+
+    @Test
+    void aFailedContinuationDoesNotLeadItsGoodCanaryBackToAFailedBuild() throws JournalException {
+        rig.failsToInitialize("billing/");
+        rig.runs("crm/", Plans.NEW);
+        ReloadRun canary =
+                rig.record(
+                        rig.plan(
+                                Plans.moving(
+                                        rig.choice(Pace.CAREFUL, "billing/", "crm/"),
+                                        Plans.OLD.version())),
+                        r -> r.sent(0).done(0).sent(1).done(1).seen(0, 0, Plans.OLD).closed());
+        rig.put(Example.mount("billing/", "docs", Plans.OLD.version(), Plans.OLD));
+        ReloadRun rest =
+                rig.record(
+                        rig.plan(Plans.choice(recommended(canary))),
+                        r ->
+                                r.sent(0)
+                                        .done(0)
+                                        .sent(1)
+                                        .answered(1, FailureRig.failed("crm/"))
+                                        .seen(0, 0, Plans.NEW)
+                                        .closed());
+        rig.put(Example.mount("crm/", "docs", Plans.OLD.version(), Plans.NEW));
+
+        assertEquals(NextStep.Kind.RETRY, recommended(rest).kind());
+    }
+
+    @Test
+    void aWayBackIsFinishedForAMountThatIsStillSetToTheBadVersion() throws JournalException {
+        rig.put(Example.mount("crm/", "docs", Plans.OLD.version(), Plans.OLD));
+        rig.record(
+                rig.plan("crm/"),
+                r ->
+                        r.sent(0)
+                                .answered(0, FailureRig.failed("crm/"))
+                                .seen(0, 0, Plans.OLD)
+                                .closed());
+        rig.runs("crm/", Plans.OLD);
+        succeeds("crm/");
+        // Somebody has taken it back by hand, where it works now.
+        rig.runs("crm/", Plans.OLD);
+        ReloadRun move =
+                rig.record(
+                        rig.plan("billing/", "crm/"),
+                        r ->
+                                r.sent(0)
+                                        .answered(0, FailureRig.failed("billing/"))
+                                        .seen(0, 0, Plans.OLD)
+                                        .closed());
+        NextStep step = (NextStep) next(move).of(NextStep.Kind.GO_BACK).getFirst().step();
+        ReloadRun back =
+                rig.record(
+                        rig.plan(Plans.choice(step)),
+                        r -> r.sent(0).done(0).sent(1).done(1).seen(0, 0, Plans.OLD).closed());
+        rig.put(Example.mount("billing/", "docs", Plans.OLD.version(), Plans.OLD));
+
+        assertEquals(List.of(new MountPath("crm/")), recommended(back).mounts());
+        assertEquals(NextStep.Kind.GO_BACK, recommended(back).kind());
+    }
+
+    private Session withoutHistory() {
+        return rig.session(() -> {
+            throw new JournalException("The disk is gone.", new IllegalStateException());
+        });
     }
 }

@@ -397,4 +397,23 @@ class FailedConnectionTest {
 
         assertEquals(new Recommendation.Check(), next(retry).best());
     }
+
+    @Test
+    void aConnectionThatIsDownLosesNothingByGoingBack() throws JournalException {
+        Answer error = new Answer.Failed(500, CAUSE, List.of());
+        ReloadRun run =
+                rig.record(
+                        rig.plan(
+                                ChoiceBuilder.of(
+                                        new Connections("pg", OLD.version(), List.of(PAYROLL)))),
+                        r ->
+                                checked(
+                                                r.sent(0).done(0).sent(1).answered(1, error),
+                                                State.CANNOT_CONNECT,
+                                                CAUSE)
+                                        .closed());
+        pinned(OLD, running("payroll", OLD));
+
+        assertEquals(NextStep.Kind.GO_BACK, next(run).recommended().orElseThrow().kind());
+    }
 }
