@@ -47,7 +47,7 @@
         <memory.jvm>-XX:+UseSerialGC -Xms512m -Xmn256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</memory.jvm>
         <quick.jvm>${memory.jvm} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m</quick.jvm>
         <real.jvm>${memory.jvm} -XX:+UnlockDiagnosticVMOptions -XX:CompilerDirectivesFile=${project.basedir}/src/test/jvm/compiler.json</real.jvm>
-        <headless.jvm>-Dglass.platform=Headless -Dprism.order=sw -Djavafx.animation.pulse=250 --enable-native-access=javafx.graphics,org.xerial.sqlitejdbc,dev.reseat --add-opens=javafx.graphics/com.sun.javafx.application=ALL-UNNAMED --add-opens=javafx.graphics/com.sun.glass.ui=dev.reseat --add-opens=dev.reseat/dev.reseat.servers=ALL-UNNAMED --add-opens=dev.reseat/dev.reseat.ui.window=ALL-UNNAMED</headless.jvm>
+        <headless.jvm>-Dglass.platform=Headless -Dprism.order=sw -Djavafx.animation.pulse=250 --enable-native-access=javafx.graphics,org.xerial.sqlitejdbc,dev.reseat --add-opens=javafx.graphics/com.sun.javafx.application=ALL-UNNAMED --add-opens=javafx.graphics/com.sun.glass.ui=dev.reseat --add-opens=dev.reseat/dev.reseat.servers=ALL-UNNAMED --add-opens=dev.reseat/dev.reseat.ui.window.fixtures=ALL-UNNAMED</headless.jvm>
         <test.jvm>${quick.jvm} ${headless.jvm}</test.jvm>
         <screen.jvm>${quick.jvm} -Dprism.order=sw -Dglass.gtk.uiScale=1 --enable-native-access=javafx.graphics,org.xerial.sqlitejdbc,dev.reseat --add-opens=dev.reseat/dev.reseat.screen=ALL-UNNAMED</screen.jvm>
 

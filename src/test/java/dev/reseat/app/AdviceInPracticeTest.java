@@ -12,7 +12,7 @@ import dev.reseat.tour.ModelThread.Stuck;
 import dev.reseat.tour.TourStage;
 import dev.reseat.ui.reload.ListedSteps;
 import dev.reseat.ui.reload.model.ReloadState;
-import dev.reseat.ui.window.Toolkit;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.MountState;

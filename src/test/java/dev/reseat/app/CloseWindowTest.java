@@ -17,7 +17,7 @@ import dev.reseat.screen.Hands;
 import dev.reseat.screen.OnScreen;
 import dev.reseat.screen.Shown;
 import dev.reseat.screen.XClient;
-import dev.reseat.ui.window.Toolkit;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.plugins.MountPath;
 import java.nio.file.Path;
 import java.time.Clock;

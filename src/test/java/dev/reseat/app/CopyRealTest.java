@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.EndedRuns;
 import dev.reseat.practice.state.Fault;
-import dev.reseat.real.Operator;
+import dev.reseat.real.fixtures.Operator;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;

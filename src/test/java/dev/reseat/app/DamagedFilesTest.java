@@ -1,11 +1,11 @@
 package dev.reseat.app;
 
-import static dev.reseat.ui.window.QuickRobot.until;
+import static dev.reseat.ui.window.fixtures.QuickRobot.until;
 
 import dev.reseat.fakes.Plans;
 import dev.reseat.history.SqliteJournal;
 import dev.reseat.reload.Pace;
-import dev.reseat.ui.window.Headless;
+import dev.reseat.ui.window.fixtures.Headless;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -1,8 +1,8 @@
 package dev.reseat.app;
 
 import static dev.reseat.app.OpenProgram.stages;
-import static dev.reseat.ui.window.QuickRobot.fire;
-import static dev.reseat.ui.window.QuickRobot.until;
+import static dev.reseat.ui.window.fixtures.QuickRobot.fire;
+import static dev.reseat.ui.window.fixtures.QuickRobot.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -12,8 +12,8 @@ import dev.reseat.practice.SimulatedServer;
 import dev.reseat.reload.Verdict;
 import dev.reseat.ui.reload.model.ReloadModel;
 import dev.reseat.ui.reload.model.ReloadState;
-import dev.reseat.ui.window.Headless;
-import dev.reseat.ui.window.Toolkit;
+import dev.reseat.ui.window.fixtures.Headless;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.plugins.MountPath;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.reseat.app;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.MemoryJournal;
-import dev.reseat.real.Operator;
+import dev.reseat.real.fixtures.Operator;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;

@@ -15,7 +15,7 @@ import dev.reseat.profile.Defaults;
 import dev.reseat.profile.Directories;
 import dev.reseat.profile.EnvironmentReader;
 import dev.reseat.tunnel.Tunnels;
-import dev.reseat.ui.window.Toolkit;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.address.Token;
 import dev.reseat.vault.address.TokenHelper;
 import java.io.IOException;

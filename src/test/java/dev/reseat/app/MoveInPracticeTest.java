@@ -9,7 +9,7 @@ import dev.reseat.reload.Verdict;
 import dev.reseat.tour.TourStage;
 import dev.reseat.ui.kit.desktop.FileQuestion;
 import dev.reseat.ui.reload.model.ReloadState;
-import dev.reseat.ui.window.Toolkit;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.plugins.MountPath;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.reseat.app;
 
-import static dev.reseat.ui.window.QuickRobot.until;
+import static dev.reseat.ui.window.fixtures.QuickRobot.until;
 
 import dev.reseat.profile.Defaults;
 import dev.reseat.profile.Directories;
-import dev.reseat.ui.window.Toolkit;
 import dev.reseat.ui.window.WindowModel;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.Assessment;

@@ -18,7 +18,7 @@ import dev.reseat.servers.VaultBinary;
 import dev.reseat.tour.TourStage;
 import dev.reseat.ui.kit.desktop.FileQuestion;
 import dev.reseat.ui.reload.model.ReloadState;
-import dev.reseat.ui.window.Toolkit;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.Environment;
 import java.nio.file.Files;

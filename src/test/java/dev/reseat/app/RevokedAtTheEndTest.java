@@ -1,11 +1,11 @@
 package dev.reseat.app;
 
-import static dev.reseat.ui.window.QuickRobot.until;
+import static dev.reseat.ui.window.fixtures.QuickRobot.until;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.reseat.ui.connect.model.Form;
-import dev.reseat.ui.window.Headless;
-import dev.reseat.ui.window.Toolkit;
+import dev.reseat.ui.window.fixtures.Headless;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Environment;
 import java.net.InetAddress;

@@ -1,13 +1,13 @@
 package dev.reseat.app;
 
-import static dev.reseat.ui.window.QuickRobot.until;
+import static dev.reseat.ui.window.fixtures.QuickRobot.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.reseat.servers.DevServer;
 import dev.reseat.servers.RealServer;
-import dev.reseat.ui.window.Toolkit;
 import dev.reseat.ui.window.WindowModel;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

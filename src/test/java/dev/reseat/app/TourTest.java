@@ -12,7 +12,7 @@ import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.tour.CellsFile;
 import dev.reseat.tour.Tour;
 import dev.reseat.tour.TourStage;
-import dev.reseat.ui.window.Toolkit;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.reseat.app;
 
-import static dev.reseat.ui.window.QuickRobot.until;
+import static dev.reseat.ui.window.fixtures.QuickRobot.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -26,9 +26,9 @@ import dev.reseat.servers.ServerNode;
 import dev.reseat.servers.ServerSetUp;
 import dev.reseat.servers.UserPrograms;
 import dev.reseat.ui.reload.model.ReloadState;
-import dev.reseat.ui.window.Pictures;
-import dev.reseat.ui.window.QuickRobot;
-import dev.reseat.ui.window.Toolkit;
+import dev.reseat.ui.window.fixtures.Pictures;
+import dev.reseat.ui.window.fixtures.QuickRobot;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.snapshot.Node;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.reseat.bench;
 
-import dev.reseat.real.Operator;
+import dev.reseat.real.fixtures.Operator;
 import dev.reseat.servers.BaoBinary;
 import dev.reseat.servers.NodeCertificate;
 import dev.reseat.servers.PodCluster;

@@ -10,7 +10,7 @@ import dev.reseat.cli.CommandUser.Result;
 import dev.reseat.practice.BadDay;
 import dev.reseat.practice.PracticeCluster;
 import dev.reseat.practice.SimulatedServer;
-import dev.reseat.real.Operator;
+import dev.reseat.real.fixtures.Operator;
 import dev.reseat.release.DeclaredVersion;
 import dev.reseat.reload.Verdict;
 import dev.reseat.session.Health;

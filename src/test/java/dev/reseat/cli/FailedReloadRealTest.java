@@ -8,7 +8,7 @@ import dev.reseat.app.system.SystemClock;
 import dev.reseat.cli.CommandUser.Result;
 import dev.reseat.fakes.EndedRuns;
 import dev.reseat.history.SqliteJournal;
-import dev.reseat.real.Operator;
+import dev.reseat.real.fixtures.Operator;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.state.ReloadRun;

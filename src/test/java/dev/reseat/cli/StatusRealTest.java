@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.cli.CommandUser.Result;
-import dev.reseat.real.Operator;
-import dev.reseat.real.Policies;
-import dev.reseat.real.Tokens;
+import dev.reseat.real.fixtures.Operator;
+import dev.reseat.real.fixtures.Policies;
+import dev.reseat.real.fixtures.Tokens;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.BaoBinary;
 import dev.reseat.servers.DevServer;

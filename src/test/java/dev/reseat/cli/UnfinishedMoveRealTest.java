@@ -3,7 +3,7 @@ package dev.reseat.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.cli.CommandUser.Result;
-import dev.reseat.real.Tokens;
+import dev.reseat.real.fixtures.Tokens;
 import dev.reseat.servers.BaoBinary;
 import dev.reseat.servers.DevServer;
 import dev.reseat.servers.LabPlugins;

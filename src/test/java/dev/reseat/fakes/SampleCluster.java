@@ -82,6 +82,18 @@ public final class SampleCluster {
         return reachable(full());
     }
 
+    /// Returns the sample cluster in the root namespace, which every product has.
+    public static ClusterSnapshot inRoot(ServerTraits traits) {
+        ClusterSnapshot from = reachable();
+        return ClusterSnapshot.awaited(traits, "", Namespace.ROOT, READ)
+                .withCatalog(from.catalog())
+                .withSecrets(from.secrets())
+                .withAuths(from.auths())
+                .withNodes(from.nodes())
+                .withToken(from.token())
+                .withRights(from.rights());
+    }
+
     public static ClusterSnapshot reachable(ClusterSnapshot of) {
         return of.withNodes(
                 of.nodes()

@@ -2,6 +2,7 @@ package dev.reseat.real;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.reseat.real.fixtures.Operator;
 import dev.reseat.servers.DevServer;
 import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.PluginFile;

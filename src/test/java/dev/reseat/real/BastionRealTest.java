@@ -2,6 +2,10 @@ package dev.reseat.real;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.reseat.real.fixtures.Findings;
+import dev.reseat.real.fixtures.Operator;
+import dev.reseat.real.fixtures.Tokens;
+import dev.reseat.real.fixtures.Upgrade;
 import dev.reseat.reload.Verdict;
 import dev.reseat.servers.Bastion;
 import dev.reseat.servers.DevServer;

@@ -1,5 +1,6 @@
 package dev.reseat.real;
 
+import dev.reseat.real.fixtures.ChangingLead;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.SharedCluster;
 import org.junit.jupiter.api.Test;

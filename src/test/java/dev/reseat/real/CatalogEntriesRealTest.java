@@ -1,12 +1,12 @@
 package dev.reseat.real;
 
-import static dev.reseat.real.CatalogWork.assertHas;
-import static dev.reseat.real.CatalogWork.change;
-import static dev.reseat.real.CatalogWork.move;
-import static dev.reseat.real.CatalogWork.registration;
-import static dev.reseat.real.CatalogWork.removal;
-import static dev.reseat.real.CatalogWork.state;
-import static dev.reseat.real.CatalogWork.verified;
+import static dev.reseat.real.fixtures.CatalogWork.assertHas;
+import static dev.reseat.real.fixtures.CatalogWork.change;
+import static dev.reseat.real.fixtures.CatalogWork.move;
+import static dev.reseat.real.fixtures.CatalogWork.registration;
+import static dev.reseat.real.fixtures.CatalogWork.removal;
+import static dev.reseat.real.fixtures.CatalogWork.state;
+import static dev.reseat.real.fixtures.CatalogWork.verified;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -15,6 +15,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.EndedRuns;
 import dev.reseat.fakes.Plans;
+import dev.reseat.real.fixtures.CatalogWork;
+import dev.reseat.real.fixtures.Operator;
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Verdict;

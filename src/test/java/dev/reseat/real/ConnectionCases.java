@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.EndedRuns;
+import dev.reseat.real.fixtures.Findings;
+import dev.reseat.real.fixtures.Operator;
+import dev.reseat.real.fixtures.Tokens;
+import dev.reseat.real.fixtures.WallClock;
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.ConnectionResult.State;
 import dev.reseat.reload.ReloadEvent;

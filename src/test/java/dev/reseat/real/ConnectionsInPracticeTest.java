@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.reseat.practice.BadDay;
 import dev.reseat.practice.PracticeCluster;
 import dev.reseat.practice.SimulatedServer;
+import dev.reseat.real.fixtures.Findings;
+import dev.reseat.real.fixtures.Operator;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget.Connections;
 import dev.reseat.reload.state.ConnectionResults;

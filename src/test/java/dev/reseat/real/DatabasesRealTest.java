@@ -3,6 +3,10 @@ package dev.reseat.real;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.reseat.real.fixtures.Findings;
+import dev.reseat.real.fixtures.MovingConnections;
+import dev.reseat.real.fixtures.Operator;
+import dev.reseat.real.fixtures.Tokens;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Verdict;
 import dev.reseat.servers.DevServer;

@@ -1,5 +1,6 @@
 package dev.reseat.real;
 
+import dev.reseat.real.fixtures.MovingConnections;
 import dev.reseat.servers.Product;
 import dev.reseat.servers.RealPlugins;
 import dev.reseat.servers.RealServer;

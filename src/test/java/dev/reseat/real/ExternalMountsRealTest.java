@@ -3,6 +3,7 @@ package dev.reseat.real;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.real.fixtures.Operator;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.RaftCluster;

@@ -3,6 +3,10 @@ package dev.reseat.real;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import dev.reseat.real.fixtures.Findings;
+import dev.reseat.real.fixtures.Forwards;
+import dev.reseat.real.fixtures.LabMove;
+import dev.reseat.real.fixtures.Operator;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Plans;
+import dev.reseat.real.fixtures.Findings;
+import dev.reseat.real.fixtures.Operator;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.state.ReloadRun;

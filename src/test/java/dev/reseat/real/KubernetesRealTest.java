@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.app.GuardedReload;
+import dev.reseat.real.fixtures.Findings;
+import dev.reseat.real.fixtures.Operator;
+import dev.reseat.real.fixtures.Tokens;
+import dev.reseat.real.fixtures.Upgrade;
 import dev.reseat.reload.Verdict;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.KubeStandIn;

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.real.fixtures.Operator;
+import dev.reseat.real.fixtures.Tokens;
 import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.Reply;

@@ -1,11 +1,13 @@
 package dev.reseat.real;
 
-import static dev.reseat.real.LoginServer.name;
-import static dev.reseat.real.LoginServer.refused;
+import static dev.reseat.real.fixtures.LoginServer.name;
+import static dev.reseat.real.fixtures.LoginServer.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.real.fixtures.Authenticator;
+import dev.reseat.real.fixtures.LoginServer;
 import dev.reseat.servers.RealServer;
 import dev.reseat.servers.ServerApi;
 import dev.reseat.vault.Cluster;

@@ -2,6 +2,7 @@ package dev.reseat.real;
 
 import dev.reseat.fakes.MemoryJournal;
 import dev.reseat.fakes.Plans;
+import dev.reseat.real.fixtures.Operator;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;

@@ -3,6 +3,9 @@ package dev.reseat.real;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.real.fixtures.Operator;
+import dev.reseat.real.fixtures.Policies;
+import dev.reseat.real.fixtures.Tokens;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.state.ReloadRun;

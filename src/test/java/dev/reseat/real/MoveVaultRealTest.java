@@ -1,5 +1,6 @@
 package dev.reseat.real;
 
+import dev.reseat.real.fixtures.MovingMounts;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.SharedVault;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.real.fixtures.Operator;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.PluginFile;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.client.HttpSignIn;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.TokenSignIn;
+import dev.reseat.real.fixtures.Operator;
 import dev.reseat.servers.DevServer;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.ServerNode;

@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.real.fixtures.DocumentedPolicy;
+import dev.reseat.real.fixtures.Operator;
+import dev.reseat.real.fixtures.Policies;
+import dev.reseat.real.fixtures.Tokens;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadScope;

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.real.fixtures.Operator;
+import dev.reseat.real.fixtures.Tokens;
 import dev.reseat.servers.BaoBinary;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.RealServer;

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.real.fixtures.Operator;
+import dev.reseat.real.fixtures.Tokens;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.PluginFile;

@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.MemoryTemporaryMounts;
+import dev.reseat.real.fixtures.LiveMounts;
+import dev.reseat.real.fixtures.Operator;
+import dev.reseat.real.fixtures.Policies;
+import dev.reseat.real.fixtures.Tokens;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.plan.PluginChange;

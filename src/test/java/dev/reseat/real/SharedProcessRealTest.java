@@ -2,6 +2,7 @@ package dev.reseat.real;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.reseat.real.fixtures.Operator;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.servers.DevServer;

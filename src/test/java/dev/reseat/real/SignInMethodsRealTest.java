@@ -1,10 +1,14 @@
 package dev.reseat.real;
 
-import static dev.reseat.real.LoginServer.name;
+import static dev.reseat.real.fixtures.LoginServer.name;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.real.fixtures.LoginRelay;
+import dev.reseat.real.fixtures.LoginServer;
+import dev.reseat.real.fixtures.LoginWay;
+import dev.reseat.real.fixtures.MethodsServer;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.RealServer;
 import dev.reseat.vault.answer.VaultFailure;

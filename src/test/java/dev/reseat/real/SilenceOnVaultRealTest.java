@@ -1,10 +1,10 @@
 package dev.reseat.real;
 
-import static dev.reseat.real.LabMove.ALL;
-import static dev.reseat.real.LabMove.CANARY;
-import static dev.reseat.real.LabMove.NEW;
-import static dev.reseat.real.LabMove.OLD;
-import static dev.reseat.real.LabMove.SECOND;
+import static dev.reseat.real.fixtures.LabMove.ALL;
+import static dev.reseat.real.fixtures.LabMove.CANARY;
+import static dev.reseat.real.fixtures.LabMove.NEW;
+import static dev.reseat.real.fixtures.LabMove.OLD;
+import static dev.reseat.real.fixtures.LabMove.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -12,6 +12,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.EndedRuns;
 import dev.reseat.fakes.MemoryJournal;
+import dev.reseat.real.fixtures.Findings;
+import dev.reseat.real.fixtures.LabMove;
+import dev.reseat.real.fixtures.Operator;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent.CellRef;

@@ -1,13 +1,17 @@
 package dev.reseat.real;
 
-import static dev.reseat.real.LabMove.CANARY;
-import static dev.reseat.real.LabMove.NEW;
-import static dev.reseat.real.LabMove.SECOND;
+import static dev.reseat.real.fixtures.LabMove.CANARY;
+import static dev.reseat.real.fixtures.LabMove.NEW;
+import static dev.reseat.real.fixtures.LabMove.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.real.fixtures.Findings;
+import dev.reseat.real.fixtures.LabMove;
+import dev.reseat.real.fixtures.Operator;
+import dev.reseat.real.fixtures.Tokens;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;

@@ -1,5 +1,6 @@
 package dev.reseat.real;
 
+import dev.reseat.real.fixtures.WallClock;
 import dev.reseat.servers.BaoBinary;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.RealPlugins;

@@ -3,6 +3,7 @@ package dev.reseat.real;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.real.fixtures.Operator;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.state.CellState;

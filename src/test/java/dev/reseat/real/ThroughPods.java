@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.MemoryTemporaryMounts;
+import dev.reseat.real.fixtures.Findings;
+import dev.reseat.real.fixtures.Operator;
+import dev.reseat.real.fixtures.Upgrade;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Verdict;

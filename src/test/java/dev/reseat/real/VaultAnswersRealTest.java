@@ -3,6 +3,9 @@ package dev.reseat.real;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.reseat.real.fixtures.Findings;
+import dev.reseat.real.fixtures.Operator;
+import dev.reseat.real.fixtures.Tokens;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Verdict;

@@ -1,5 +1,7 @@
 package dev.reseat.real;
 
+import dev.reseat.real.fixtures.DocumentedPolicy;
+import dev.reseat.real.fixtures.Policies;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.SharedVault;
 import java.util.stream.Collectors;

@@ -1,6 +1,6 @@
 package dev.reseat.screen;
 
-import dev.reseat.ui.window.Toolkit;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import java.util.Arrays;
 import javafx.event.EventHandler;
 import javafx.geometry.Bounds;

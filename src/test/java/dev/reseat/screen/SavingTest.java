@@ -8,7 +8,7 @@ import dev.reseat.ui.kit.desktop.FileQuestion;
 import dev.reseat.ui.kit.desktop.FileQuestion.Answer;
 import dev.reseat.ui.kit.desktop.FileQuestion.Kind;
 import dev.reseat.ui.window.Screen;
-import dev.reseat.ui.window.Toolkit;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.plugins.MountPath;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.reseat.screen;
 
 import dev.reseat.servers.Tool;
 import dev.reseat.ui.kit.desktop.Png;
-import dev.reseat.ui.window.Toolkit;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import java.nio.file.Path;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.robot.Robot;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.ui.window.Screen;
-import dev.reseat.ui.window.Toolkit;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.plugins.MountPath;
 import java.util.ArrayList;
 import java.util.List;

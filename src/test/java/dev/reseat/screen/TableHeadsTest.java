@@ -9,7 +9,7 @@ import dev.reseat.ui.state.Preferences;
 import dev.reseat.ui.table.Row;
 import dev.reseat.ui.table.Sorting;
 import dev.reseat.ui.window.Screen;
-import dev.reseat.ui.window.Toolkit;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import java.util.List;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;

@@ -8,7 +8,7 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.ui.table.Row;
 import dev.reseat.ui.table.Sorting;
 import dev.reseat.ui.window.Screen;
-import dev.reseat.ui.window.Toolkit;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.List;
 import java.util.Optional;

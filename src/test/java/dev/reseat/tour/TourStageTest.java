@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.tour.ModelThread.Stuck;
-import dev.reseat.ui.window.Headless;
-import dev.reseat.ui.window.Pictures;
-import dev.reseat.ui.window.Toolkit;
 import dev.reseat.ui.window.WindowModel;
+import dev.reseat.ui.window.fixtures.Headless;
+import dev.reseat.ui.window.fixtures.Pictures;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -1,6 +1,6 @@
 package dev.reseat.truth;
 
-import dev.reseat.real.Operator;
+import dev.reseat.real.fixtures.Operator;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;

@@ -2,8 +2,8 @@ package dev.reseat.truth;
 
 import dev.reseat.cli.CommandUser;
 import dev.reseat.fakes.Example;
-import dev.reseat.real.Operator;
-import dev.reseat.real.WallClock;
+import dev.reseat.real.fixtures.Operator;
+import dev.reseat.real.fixtures.WallClock;
 import dev.reseat.servers.BaoBinary;
 import dev.reseat.servers.KubeStandIn;
 import dev.reseat.servers.PluginFile;

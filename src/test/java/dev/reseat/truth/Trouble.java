@@ -1,6 +1,6 @@
 package dev.reseat.truth;
 
-import dev.reseat.real.WallClock;
+import dev.reseat.real.fixtures.WallClock;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;

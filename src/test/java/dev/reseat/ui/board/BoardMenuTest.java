@@ -9,7 +9,7 @@ import dev.reseat.screen.Hands;
 import dev.reseat.screen.OnScreen;
 import dev.reseat.screen.Shown;
 import dev.reseat.ui.board.content.Element;
-import dev.reseat.ui.window.Toolkit;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import java.util.Set;
 import javafx.geometry.Bounds;
 import javafx.geometry.Rectangle2D;

@@ -11,7 +11,7 @@ import dev.reseat.screen.OnScreen;
 import dev.reseat.screen.Shown;
 import dev.reseat.ui.board.content.Element;
 import dev.reseat.ui.board.model.Columns;
-import dev.reseat.ui.window.Toolkit;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.plugins.MountPath;
 import java.util.List;
 import java.util.Set;

@@ -7,7 +7,7 @@ import dev.reseat.ui.board.model.BoardColumn;
 import dev.reseat.ui.board.model.BoardPlan;
 import dev.reseat.ui.board.model.BoardState;
 import dev.reseat.ui.board.model.Columns;
-import dev.reseat.ui.window.Toolkit;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.Set;

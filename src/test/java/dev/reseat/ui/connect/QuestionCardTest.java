@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.ui.connect.model.SignInQuestions;
 import dev.reseat.ui.kit.desktop.OpenLink;
-import dev.reseat.ui.window.Headless;
-import dev.reseat.ui.window.Toolkit;
+import dev.reseat.ui.window.fixtures.Headless;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.signin.SignInQuestion;
 import java.util.ArrayList;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import dev.reseat.ui.connect.model.ConnectModel;
-import dev.reseat.ui.window.Headless;
-import dev.reseat.ui.window.Toolkit;
+import dev.reseat.ui.window.fixtures.Headless;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.AuthMount;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import dev.reseat.fakes.FakeServices;
 import dev.reseat.practice.BadDay;
 import dev.reseat.practice.PracticeCluster;
 import dev.reseat.practice.SimulatedServer;
-import dev.reseat.real.Operator;
+import dev.reseat.real.fixtures.Operator;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.DetailsHistory;
 import dev.reseat.ui.state.DetailsTarget;

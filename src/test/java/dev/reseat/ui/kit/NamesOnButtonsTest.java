@@ -2,8 +2,8 @@ package dev.reseat.ui.kit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.reseat.ui.window.Headless;
-import dev.reseat.ui.window.Toolkit;
+import dev.reseat.ui.window.fixtures.Headless;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.text.Text;

@@ -1,6 +1,6 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.QuickRobot.until;
+import static dev.reseat.ui.window.fixtures.QuickRobot.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +10,12 @@ import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.LargeCluster;
 import dev.reseat.fakes.SampleCluster;
+import dev.reseat.ui.window.fixtures.Events;
+import dev.reseat.ui.window.fixtures.Headless;
+import dev.reseat.ui.window.fixtures.Pictures;
+import dev.reseat.ui.window.fixtures.QuickRobot;
+import dev.reseat.ui.window.fixtures.Toolkit;
+import dev.reseat.ui.window.fixtures.WindowParts;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;

@@ -1,6 +1,6 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.SampleWindow.THREE;
+import static dev.reseat.ui.window.fixtures.SampleWindow.THREE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +11,13 @@ import dev.reseat.fakes.Trials;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
 import dev.reseat.ui.kit.popup.TabStops;
+import dev.reseat.ui.window.fixtures.Gallery;
+import dev.reseat.ui.window.fixtures.Headless;
+import dev.reseat.ui.window.fixtures.KeyboardWindow;
+import dev.reseat.ui.window.fixtures.PlanSample;
+import dev.reseat.ui.window.fixtures.QuickRobot;
+import dev.reseat.ui.window.fixtures.SampleWindow;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.Environment;
@@ -49,7 +56,7 @@ class CalmPlanTest {
     }
 
     private static SampleWindow usual(ServerTraits traits) {
-        ClusterSnapshot sample = ScopeJourneyTest.sample(traits);
+        ClusterSnapshot sample = SampleCluster.inRoot(traits);
         return plan(SampleWindow.staging(sample.withRights(Example.known(Trials.all()))), THREE);
     }
 

@@ -1,8 +1,8 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.RunEnds.EC2;
-import static dev.reseat.ui.window.RunEnds.HELM;
-import static dev.reseat.ui.window.RunEnds.MOUNTS;
+import static dev.reseat.ui.window.fixtures.RunEnds.EC2;
+import static dev.reseat.ui.window.fixtures.RunEnds.HELM;
+import static dev.reseat.ui.window.fixtures.RunEnds.MOUNTS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +11,13 @@ import dev.reseat.fakes.FakePast;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.PastRun;
 import dev.reseat.fakes.Trials;
+import dev.reseat.ui.window.fixtures.Gallery;
+import dev.reseat.ui.window.fixtures.Headless;
+import dev.reseat.ui.window.fixtures.KeyboardWindow;
+import dev.reseat.ui.window.fixtures.RunEnds;
+import dev.reseat.ui.window.fixtures.SampleWindow;
+import dev.reseat.ui.window.fixtures.TabWalk;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.signin.Environment;
 import java.util.List;
 import java.util.function.Consumer;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakePast;
 import dev.reseat.fakes.SampleCluster;
+import dev.reseat.ui.window.fixtures.Pictures;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Token;
 import dev.reseat.vault.address.TokenHelper;

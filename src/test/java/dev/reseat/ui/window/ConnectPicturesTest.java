@@ -1,7 +1,7 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.Gallery.picture;
-import static dev.reseat.ui.window.Gallery.small;
+import static dev.reseat.ui.window.fixtures.Gallery.picture;
+import static dev.reseat.ui.window.fixtures.Gallery.small;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeCluster;
@@ -13,6 +13,8 @@ import dev.reseat.ui.kit.desktop.OpenLink;
 import dev.reseat.ui.state.OpenConnection;
 import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.state.UiServices;
+import dev.reseat.ui.window.fixtures.Pictures;
+import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.VaultFailure;

@@ -1,7 +1,7 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.Gallery.picture;
-import static dev.reseat.ui.window.Gallery.small;
+import static dev.reseat.ui.window.fixtures.Gallery.picture;
+import static dev.reseat.ui.window.fixtures.Gallery.small;
 
 import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakeKubectl;
@@ -12,6 +12,7 @@ import dev.reseat.profile.SavedConnection;
 import dev.reseat.tunnel.TunnelFailure;
 import dev.reseat.ui.connect.SshQuestionView;
 import dev.reseat.ui.state.TunnelPrompts;
+import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.VaultFailure;

@@ -1,7 +1,7 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.Gallery.picture;
-import static dev.reseat.ui.window.Gallery.small;
+import static dev.reseat.ui.window.fixtures.Gallery.picture;
+import static dev.reseat.ui.window.fixtures.Gallery.small;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
@@ -12,6 +12,7 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadTarget.Connections;
 import dev.reseat.reload.ReloadTarget.Connections.Config;
 import dev.reseat.ui.state.DetailsTarget;
+import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.MountPath;

@@ -1,7 +1,7 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.Gallery.picture;
-import static dev.reseat.ui.window.Gallery.small;
+import static dev.reseat.ui.window.fixtures.Gallery.picture;
+import static dev.reseat.ui.window.fixtures.Gallery.small;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.fakes.FakeCluster;
@@ -11,6 +11,9 @@ import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.reload.journal.Journal;
+import dev.reseat.ui.window.fixtures.Headless;
+import dev.reseat.ui.window.fixtures.SampleWindow;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.signin.OfferedSettings;

@@ -1,7 +1,7 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.Gallery.picture;
-import static dev.reseat.ui.window.Gallery.small;
+import static dev.reseat.ui.window.fixtures.Gallery.picture;
+import static dev.reseat.ui.window.fixtures.Gallery.small;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.SampleCluster;
@@ -10,6 +10,7 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.ui.state.DetailsTarget;
+import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.MountLocation;

@@ -1,7 +1,7 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.QuickRobot.fire;
-import static dev.reseat.ui.window.QuickRobot.until;
+import static dev.reseat.ui.window.fixtures.QuickRobot.fire;
+import static dev.reseat.ui.window.fixtures.QuickRobot.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +15,11 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.ReportFormat;
 import dev.reseat.ui.state.DetailsTarget;
+import dev.reseat.ui.window.fixtures.Headless;
+import dev.reseat.ui.window.fixtures.Pictures;
+import dev.reseat.ui.window.fixtures.QuickRobot;
+import dev.reseat.ui.window.fixtures.Toolkit;
+import dev.reseat.ui.window.fixtures.WindowParts;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.RawJson;
 import dev.reseat.vault.plugins.MountPath;

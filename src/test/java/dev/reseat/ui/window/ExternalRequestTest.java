@@ -10,6 +10,7 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.text.Notice;
 import dev.reseat.ui.text.Tone;
+import dev.reseat.ui.window.fixtures.Pictures;
 import dev.reseat.vault.signin.Environment;
 import java.util.Map;
 import java.util.Optional;

@@ -1,12 +1,13 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.Gallery.picture;
-import static dev.reseat.ui.window.Gallery.small;
+import static dev.reseat.ui.window.fixtures.Gallery.picture;
+import static dev.reseat.ui.window.fixtures.Gallery.small;
 
 import dev.reseat.fakes.FakePast;
 import dev.reseat.fakes.PastRun;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.journal.Journal;
+import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.vault.address.Namespace;
 import java.util.function.Supplier;
 import java.util.stream.Stream;

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.search.Command;
 import dev.reseat.ui.search.Shortcut;
+import dev.reseat.ui.window.fixtures.Headless;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.scene.Node;

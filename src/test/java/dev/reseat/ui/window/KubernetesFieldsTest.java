@@ -1,6 +1,6 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.QuickRobot.until;
+import static dev.reseat.ui.window.fixtures.QuickRobot.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.fakes.FakeCluster;
@@ -11,6 +11,11 @@ import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.screen.Shown;
 import dev.reseat.ui.state.UiServices;
+import dev.reseat.ui.window.fixtures.Headless;
+import dev.reseat.ui.window.fixtures.Pictures;
+import dev.reseat.ui.window.fixtures.QuickRobot;
+import dev.reseat.ui.window.fixtures.Toolkit;
+import dev.reseat.ui.window.fixtures.WindowParts;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -1,13 +1,14 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.Gallery.picture;
-import static dev.reseat.ui.window.Gallery.small;
+import static dev.reseat.ui.window.fixtures.Gallery.picture;
+import static dev.reseat.ui.window.fixtures.Gallery.small;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.Says;
+import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.vault.plugins.MountPath;
 import java.util.List;
 import java.util.stream.IntStream;

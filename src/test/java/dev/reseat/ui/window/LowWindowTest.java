@@ -1,12 +1,16 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.SampleWindow.THREE;
+import static dev.reseat.ui.window.fixtures.SampleWindow.THREE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.screen.Shown;
 import dev.reseat.ui.state.DetailsTarget;
+import dev.reseat.ui.window.fixtures.Headless;
+import dev.reseat.ui.window.fixtures.Reach;
+import dev.reseat.ui.window.fixtures.SampleWindow;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.EntrySource;
 import dev.reseat.vault.plugins.PluginType;
@@ -38,7 +42,7 @@ class LowWindowTest {
     }
 
     private static void popovers(SampleWindow w) {
-        Popovers all = w.popovers();
+        Popovers all = WindowAccess.popovers(w);
         all.search.open();
         assertUsable(w, ".palette");
         all.search.close();

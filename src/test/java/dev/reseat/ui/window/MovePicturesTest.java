@@ -1,12 +1,13 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.Gallery.picture;
-import static dev.reseat.ui.window.Gallery.small;
-import static dev.reseat.ui.window.SampleWindow.THREE;
+import static dev.reseat.ui.window.fixtures.Gallery.picture;
+import static dev.reseat.ui.window.fixtures.Gallery.small;
+import static dev.reseat.ui.window.fixtures.SampleWindow.THREE;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.ui.state.DetailsTarget;
+import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Catalog.Pin;
 import dev.reseat.vault.plugins.EntrySource;

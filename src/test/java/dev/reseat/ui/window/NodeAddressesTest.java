@@ -10,6 +10,7 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.SampleNodes;
 import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.state.UiServices;
+import dev.reseat.ui.window.fixtures.Pictures;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.signin.Environment;

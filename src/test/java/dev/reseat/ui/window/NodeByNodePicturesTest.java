@@ -1,14 +1,15 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.Gallery.picture;
-import static dev.reseat.ui.window.Gallery.small;
-import static dev.reseat.ui.window.Gallery.whole;
-import static dev.reseat.ui.window.SampleWindow.THREE;
+import static dev.reseat.ui.window.fixtures.Gallery.picture;
+import static dev.reseat.ui.window.fixtures.Gallery.small;
+import static dev.reseat.ui.window.fixtures.Gallery.whole;
+import static dev.reseat.ui.window.fixtures.SampleWindow.THREE;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.ReloadEvent.Cause;
+import dev.reseat.ui.window.fixtures.SampleWindow;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;

@@ -1,7 +1,7 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.Gallery.picture;
-import static dev.reseat.ui.window.Gallery.small;
+import static dev.reseat.ui.window.fixtures.Gallery.picture;
+import static dev.reseat.ui.window.fixtures.Gallery.small;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.fakes.SampleCluster;
@@ -9,6 +9,11 @@ import dev.reseat.fakes.SpreadCluster;
 import dev.reseat.fakes.TroubledCluster;
 import dev.reseat.ui.kit.Theme;
 import dev.reseat.ui.state.DetailsTarget;
+import dev.reseat.ui.window.fixtures.Complaints;
+import dev.reseat.ui.window.fixtures.Gallery;
+import dev.reseat.ui.window.fixtures.Pictures;
+import dev.reseat.ui.window.fixtures.SampleWindow;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.FailedRequest;
@@ -194,14 +199,17 @@ class PicturesTest {
     @TestFactory
     Stream<DynamicTest> popovers() {
         return Stream.of(
-                small("search", w -> w.popovers().search.open(), "Go to Board"),
+                small("search", w -> WindowAccess.popovers(w).search.open(), "Go to Board"),
                 picture("search-found", w -> search(w, "pay kv"), "payments/eu/kv/, kv"),
                 picture(
                         "search-past",
                         w -> search(w, "yest"),
                         "partial · CHG-4711 · Yesterday 14:02"),
-                small("keys", w -> w.popovers().shortcuts.open(), "Keyboard shortcuts"),
-                picture("keys", w -> w.popovers().shortcuts.open(), "Keyboard shortcuts"),
+                small("keys", w -> WindowAccess.popovers(w).shortcuts.open(), "Keyboard shortcuts"),
+                picture(
+                        "keys",
+                        w -> WindowAccess.popovers(w).shortcuts.open(),
+                        "Keyboard shortcuts"),
                 picture(
                         "namespaces",
                         PicturesTest::namespaces,
@@ -231,14 +239,14 @@ class PicturesTest {
     }
 
     private static void search(SampleWindow window, String query) {
-        window.popovers().search.open();
+        WindowAccess.popovers(window).search.open();
         window.write("#palette-query", query);
     }
 
     private static void namespaces(SampleWindow window) {
         window.cluster.spread(SpreadCluster.all());
         window.shell.navigation().namespaces().refresh();
-        window.popovers().namespaces.open();
+        WindowAccess.popovers(window).namespaces.open();
     }
 
     /// Menus have a window of their own, which needs the same style sheets.
@@ -294,10 +302,13 @@ class PicturesTest {
                         "Your token has expired or was revoked.",
                         "Sign in again to reload."),
                 picture("changes-marked", SampleWindow::change, "2 mounts need a reload"),
-                small("changes-none", w -> w.popovers().changes.open(), "No changes since"),
+                small(
+                        "changes-none",
+                        w -> WindowAccess.popovers(w).changes.open(),
+                        "No changes since"),
                 picture(
                         "changes-list",
-                        w -> w.change().popovers().changes.open(),
+                        w -> WindowAccess.popovers(w.change()).changes.open(),
                         "runs v0.9.2, was v0.9.1"));
     }
 

@@ -1,12 +1,15 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.Gallery.picture;
-import static dev.reseat.ui.window.Gallery.small;
-import static dev.reseat.ui.window.PlanSample.CONTEXT;
-import static dev.reseat.ui.window.PlanSample.HOST;
-import static dev.reseat.ui.window.PlanSample.MOUNTS;
+import static dev.reseat.ui.window.fixtures.Gallery.picture;
+import static dev.reseat.ui.window.fixtures.Gallery.small;
+import static dev.reseat.ui.window.fixtures.PlanSample.CONTEXT;
+import static dev.reseat.ui.window.fixtures.PlanSample.HOST;
+import static dev.reseat.ui.window.fixtures.PlanSample.MOUNTS;
 
 import dev.reseat.fakes.Example;
+import dev.reseat.ui.window.fixtures.Gallery;
+import dev.reseat.ui.window.fixtures.PlanSample;
+import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

@@ -1,8 +1,8 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.Gallery.picture;
-import static dev.reseat.ui.window.Gallery.small;
-import static dev.reseat.ui.window.SampleWindow.THREE;
+import static dev.reseat.ui.window.fixtures.Gallery.picture;
+import static dev.reseat.ui.window.fixtures.Gallery.small;
+import static dev.reseat.ui.window.fixtures.SampleWindow.THREE;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.SampleCluster;
@@ -12,6 +12,7 @@ import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
 import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
+import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.traits.ServerTraits;

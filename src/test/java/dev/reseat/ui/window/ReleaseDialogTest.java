@@ -15,6 +15,8 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.Shipped;
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
 import dev.reseat.ui.kit.desktop.FileQuestion;
+import dev.reseat.ui.window.fixtures.SampleWindow;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.EntrySource;
 import dev.reseat.vault.plugins.Plugin;

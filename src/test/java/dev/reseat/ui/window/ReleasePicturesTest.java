@@ -5,10 +5,11 @@ import static dev.reseat.fakes.Shipped.ARM64;
 import static dev.reseat.fakes.Shipped.elf;
 import static dev.reseat.fakes.Shipped.file;
 import static dev.reseat.fakes.Shipped.zip;
-import static dev.reseat.ui.window.Gallery.picture;
-import static dev.reseat.ui.window.Gallery.small;
+import static dev.reseat.ui.window.fixtures.Gallery.picture;
+import static dev.reseat.ui.window.fixtures.Gallery.small;
 
 import dev.reseat.fakes.Shipped.Item;
+import dev.reseat.ui.window.fixtures.SampleWindow;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.stream.Stream;

@@ -1,8 +1,8 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.Gallery.picture;
-import static dev.reseat.ui.window.Gallery.small;
-import static dev.reseat.ui.window.SampleWindow.THREE;
+import static dev.reseat.ui.window.fixtures.Gallery.picture;
+import static dev.reseat.ui.window.fixtures.Gallery.small;
+import static dev.reseat.ui.window.fixtures.SampleWindow.THREE;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
@@ -14,6 +14,8 @@ import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.session.DetachedRun;
 import dev.reseat.ui.board.content.Grouping;
 import dev.reseat.ui.text.MountFilter;
+import dev.reseat.ui.window.fixtures.Events;
+import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.Mount;

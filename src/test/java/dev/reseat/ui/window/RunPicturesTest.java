@@ -1,15 +1,18 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.Gallery.picture;
-import static dev.reseat.ui.window.Gallery.small;
-import static dev.reseat.ui.window.RunEnds.CAUSE;
-import static dev.reseat.ui.window.RunEnds.EC2;
-import static dev.reseat.ui.window.RunEnds.HELM;
-import static dev.reseat.ui.window.RunEnds.MOUNTS;
+import static dev.reseat.ui.window.fixtures.Gallery.picture;
+import static dev.reseat.ui.window.fixtures.Gallery.small;
+import static dev.reseat.ui.window.fixtures.RunEnds.CAUSE;
+import static dev.reseat.ui.window.fixtures.RunEnds.EC2;
+import static dev.reseat.ui.window.fixtures.RunEnds.HELM;
+import static dev.reseat.ui.window.fixtures.RunEnds.MOUNTS;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.Trials;
+import dev.reseat.ui.window.fixtures.PlanSample;
+import dev.reseat.ui.window.fixtures.RunEnds;
+import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

@@ -1,6 +1,6 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.QuickRobot.until;
+import static dev.reseat.ui.window.fixtures.QuickRobot.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,7 +18,12 @@ import dev.reseat.session.Scope;
 import dev.reseat.ui.reload.model.ReloadState;
 import dev.reseat.ui.search.PaletteRow;
 import dev.reseat.ui.search.Rows;
-import dev.reseat.vault.address.Namespace;
+import dev.reseat.ui.window.fixtures.Headless;
+import dev.reseat.ui.window.fixtures.Pictures;
+import dev.reseat.ui.window.fixtures.QuickRobot;
+import dev.reseat.ui.window.fixtures.SampleWindow;
+import dev.reseat.ui.window.fixtures.Toolkit;
+import dev.reseat.ui.window.fixtures.WindowParts;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
@@ -46,23 +51,11 @@ class ScopeJourneyTest {
     private final QuickRobot robot = new QuickRobot();
     private final FakeRuns runs = FakeRuns.willing();
 
-    /// Returns the sample cluster in the root namespace, which every product has.
-    static ClusterSnapshot sample(ServerTraits traits) {
-        ClusterSnapshot from = SampleCluster.reachable();
-        return ClusterSnapshot.awaited(traits, "", Namespace.ROOT, SampleCluster.READ)
-                .withCatalog(from.catalog())
-                .withSecrets(from.secrets())
-                .withAuths(from.auths())
-                .withNodes(from.nodes())
-                .withToken(from.token())
-                .withRights(from.rights());
-    }
-
     private WindowParts open(ServerTraits traits) {
         WindowParts parts =
                 WindowParts.signedIn(
                         FakeServices.of(Toolkit.THREADS, Pictures.CLOCK),
-                        new FakeCluster(sample(traits)),
+                        new FakeCluster(SampleCluster.inRoot(traits)),
                         runs,
                         Environment.LOCAL,
                         Screen.MOUNTS,
@@ -206,7 +199,7 @@ class ScopeJourneyTest {
 
     /// Shows the sample again with other nodes, and waits for the plan of it.
     private void refresh(WindowParts parts, UnaryOperator<List<Node>> change) {
-        ClusterSnapshot before = sample(Example.BAO_2_7);
+        ClusterSnapshot before = SampleCluster.inRoot(Example.BAO_2_7);
         ClusterSnapshot now = before.withNodes(before.nodes().map(change));
         parts.shell().snapshots().publish(now);
         until(() ->
@@ -229,7 +222,7 @@ class ScopeJourneyTest {
         ChoiceBox<?> list = robot.lookup("#reload-node").queryAs(ChoiceBox.class);
         robot.interact(list::show);
         List<?> seen = Toolkit.on(() -> List.copyOf(list.getItems()));
-        String third = Scope.inService(sample(Example.BAO_2_7)).get(2).name();
+        String third = Scope.inService(SampleCluster.inRoot(Example.BAO_2_7)).get(2).name();
 
         refresh(parts, all -> Stream.concat(all.stream().limit(1), all.stream().skip(2)).toList());
 

@@ -1,8 +1,11 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.SampleWindow.THREE;
+import static dev.reseat.ui.window.fixtures.SampleWindow.THREE;
 
 import dev.reseat.fakes.Example;
+import dev.reseat.fakes.SampleCluster;
+import dev.reseat.ui.window.fixtures.Gallery;
+import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -14,7 +17,7 @@ import org.junit.jupiter.api.TestFactory;
 @Tag("pictures")
 class ScopePicturesTest {
     private static Stream<DynamicTest> on(String name, ServerTraits traits, String... words) {
-        Supplier<SampleWindow> start = () -> SampleWindow.staging(ScopeJourneyTest.sample(traits));
+        Supplier<SampleWindow> start = () -> SampleWindow.staging(SampleCluster.inRoot(traits));
         return Stream.of(
                 Gallery.small("scope-" + name, start, w -> w.choose(THREE), words),
                 Gallery.picture("scope-" + name, start, w -> w.choose(THREE), words));

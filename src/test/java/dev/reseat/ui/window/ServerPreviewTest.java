@@ -1,9 +1,13 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.QuickRobot.until;
+import static dev.reseat.ui.window.fixtures.QuickRobot.until;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.SampleCluster;
+import dev.reseat.ui.window.fixtures.Gallery;
+import dev.reseat.ui.window.fixtures.Headless;
+import dev.reseat.ui.window.fixtures.KeyboardWindow;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.address.ServerAddress;
 import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.VaultFailure;

@@ -11,6 +11,7 @@ import dev.reseat.fakes.QueuedTasks;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.SampleNodes;
 import dev.reseat.ui.state.Threads;
+import dev.reseat.ui.window.fixtures.Pictures;
 import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;

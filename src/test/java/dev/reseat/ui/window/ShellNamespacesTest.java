@@ -20,6 +20,7 @@ import dev.reseat.ui.state.Notifications;
 import dev.reseat.ui.state.OtherNamespace;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountFilter;
+import dev.reseat.ui.window.fixtures.Pictures;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.AllNamespaces;

@@ -1,14 +1,18 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.LedgerSample.DOMAIN;
-import static dev.reseat.ui.window.LedgerSample.settled;
-import static dev.reseat.ui.window.LedgerSample.texts;
+import static dev.reseat.ui.window.fixtures.LedgerSample.DOMAIN;
+import static dev.reseat.ui.window.fixtures.LedgerSample.settled;
+import static dev.reseat.ui.window.fixtures.LedgerSample.texts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Trials;
 import dev.reseat.reload.rehearsal.RehearsalResult;
+import dev.reseat.ui.window.fixtures.Headless;
+import dev.reseat.ui.window.fixtures.LedgerSample;
+import dev.reseat.ui.window.fixtures.SampleWindow;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -20,6 +20,7 @@ import dev.reseat.session.Connection;
 import dev.reseat.ui.reload.model.ReloadModel;
 import dev.reseat.ui.reload.model.ReloadState;
 import dev.reseat.ui.state.Threads;
+import dev.reseat.ui.window.fixtures.Pictures;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.MountPath;

@@ -10,6 +10,7 @@ import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.FakeWindows;
 import dev.reseat.fakes.SampleCluster;
+import dev.reseat.ui.window.fixtures.Pictures;
 import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.signin.Environment;

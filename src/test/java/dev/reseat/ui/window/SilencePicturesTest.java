@@ -1,7 +1,7 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.Gallery.picture;
-import static dev.reseat.ui.window.Gallery.small;
+import static dev.reseat.ui.window.fixtures.Gallery.picture;
+import static dev.reseat.ui.window.fixtures.Gallery.small;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.fakes.Example;
@@ -15,6 +15,7 @@ import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.execute.Runner;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.ui.state.DetailsTarget;
+import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.vault.TestRead;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.TestResult;

@@ -1,6 +1,6 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.QuickRobot.until;
+import static dev.reseat.ui.window.fixtures.QuickRobot.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.ui.table.Row;
+import dev.reseat.ui.window.fixtures.Headless;
+import dev.reseat.ui.window.fixtures.KeyboardWindow;
+import dev.reseat.ui.window.fixtures.QuickRobot;
+import dev.reseat.ui.window.fixtures.SampleWindow;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.List;

@@ -9,6 +9,7 @@ import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.HandClock;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.ui.reload.model.ReloadModel;
+import dev.reseat.ui.window.fixtures.Pictures;
 import dev.reseat.vault.plugins.MountPath;
 import java.time.Duration;
 import java.util.List;

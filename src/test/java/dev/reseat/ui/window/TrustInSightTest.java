@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.SampleCluster;
+import dev.reseat.ui.window.fixtures.Headless;
+import dev.reseat.ui.window.fixtures.Pictures;
+import dev.reseat.ui.window.fixtures.SampleWindow;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.address.ServerCertificate;
 import dev.reseat.vault.address.TlsCause;
 import dev.reseat.vault.answer.FailedRequest;

@@ -1,11 +1,13 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.Gallery.picture;
-import static dev.reseat.ui.window.Gallery.small;
+import static dev.reseat.ui.window.fixtures.Gallery.picture;
+import static dev.reseat.ui.window.fixtures.Gallery.small;
 
 import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.profile.SavedConnection;
+import dev.reseat.ui.window.fixtures.Pictures;
+import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.vault.address.ServerCertificate;
 import dev.reseat.vault.address.TlsCause;
 import dev.reseat.vault.answer.VaultFailure;

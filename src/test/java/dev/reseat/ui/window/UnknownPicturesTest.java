@@ -1,11 +1,12 @@
 package dev.reseat.ui.window;
 
-import static dev.reseat.ui.window.Gallery.picture;
-import static dev.reseat.ui.window.Gallery.small;
+import static dev.reseat.ui.window.fixtures.Gallery.picture;
+import static dev.reseat.ui.window.fixtures.Gallery.small;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.ui.state.DetailsTarget;
+import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;

@@ -15,6 +15,7 @@ import dev.reseat.session.Connection;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Tone;
+import dev.reseat.ui.window.fixtures.Pictures;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.MountPath;

@@ -14,6 +14,7 @@ import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.ui.reload.model.ReloadModel;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.state.UiServices;
+import dev.reseat.ui.window.fixtures.Pictures;
 import dev.reseat.vault.plugins.MountPath;
 import java.util.ArrayDeque;
 import java.util.List;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.FakeKeychain;
 import dev.reseat.ui.connect.ConnectScreen;
 import dev.reseat.ui.connect.HeaderFields;
-import dev.reseat.ui.window.Toolkit;
+import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.address.ExtraHeaders;
 import dev.reseat.vault.address.ServerAddress;
 import dev.reseat.vault.signin.ConnectionStep;
