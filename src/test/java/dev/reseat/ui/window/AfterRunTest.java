@@ -72,8 +72,8 @@ class AfterRunTest {
             ReloadPicturesTest.partial(window.begin(SampleWindow.THREE).runs);
             assertNotNull(find(window, "#reload-next-go-back"));
             window.cluster.become(SampleCluster.awaited());
-            window.shell.signInAgain().run();
-            window.shell.connect().signIn();
+            window.model.signInAgain().run();
+            window.model.connect().signIn();
             assertNotNull(find(window, "#reload-verdict"));
             window.show(SampleCluster.reachable());
             assertNotNull(find(window, "#reload-next-go-back"));
@@ -118,17 +118,17 @@ class AfterRunTest {
         Toolkit.run(() -> {
             SampleWindow window = window();
             ReloadPicturesTest.fiveDown(window.begin(SampleWindow.THREE).runs);
-            HeaderFacts header = window.shell.texts().headerProperty().get().orElseThrow();
+            HeaderFacts header = window.model.texts().headerProperty().get().orElseThrow();
             assertEquals("5 mounts are down", header.down());
             assertEquals("bao-3, standby: 5 mounts down", header.lamps().get(3).why());
             assertEquals(
                     "5 mounts are down, 3 here",
-                    window.shell.texts().statusProperty().get().trouble());
+                    window.model.texts().statusProperty().get().trouble());
             int readings = window.cluster.readings();
             window.press("#reload-check-again");
             assertEquals(readings + 1, window.cluster.readings(), "it found that all respond");
             window.press("#reload-done");
-            assertEquals("", window.shell.texts().headerProperty().get().orElseThrow().down());
+            assertEquals("", window.model.texts().headerProperty().get().orElseThrow().down());
         });
     }
 
@@ -142,7 +142,7 @@ class AfterRunTest {
             SampleWindow window = window();
             ReloadPicturesTest.partial(window.begin(SampleWindow.THREE).runs);
             assertNotNull(find(window, "#reload-next"));
-            window.shell.navigation().namespaces().go(SpreadCluster.EU);
+            window.model.navigation().namespaces().go(SpreadCluster.EU);
             assertNotNull(find(window, "#reload-verdict"));
             assertNull(find(window, "#reload-next"));
         });

@@ -38,12 +38,12 @@ class BannersTest {
         SampleWindow window = SampleWindow.staging(SampleCluster.denied());
         new Scene(window.parts.window(), 900, 640);
         window.cluster.name(NODE);
-        window.shell.refresh();
+        window.model.refresh();
         return window;
     }
 
     private static List<String> titles(SampleWindow window) {
-        return new Banners(window.shell, new ExternalRequest(window.shell), _ -> {})
+        return new Banners(window.model, new ExternalRequest(window.model), _ -> {})
                 .cardsProperty().get().stream().map(Card::title).toList();
     }
 
@@ -79,7 +79,7 @@ class BannersTest {
             SampleWindow window = limited();
             window.press("#notice-close");
             assertTrue(shown(window).getFirst().startsWith("Auth mounts can’t be read"));
-            window.shell.refresh();
+            window.model.refresh();
             assertTrue(shown(window).getFirst().startsWith("Auth mounts can’t be read"));
 
             window.show(SampleCluster.reachable());
@@ -103,7 +103,7 @@ class BannersTest {
             window.press("#banner-next");
             assertEquals(List.of(read), shown(window));
             window.cluster.name(new NodeAddress("http://10.0.0.5:8200"));
-            window.shell.refresh();
+            window.model.refresh();
             assertEquals(List.of(read), shown(window));
         });
     }
@@ -137,13 +137,13 @@ class BannersTest {
             SampleWindow window = SampleWindow.staging(SampleCluster.reachable());
             new Scene(window.parts.window(), 900, 640);
             window.cluster.name(NODE);
-            window.shell.refresh();
+            window.model.refresh();
             Node bar = window.laidOut().lookup(".banners");
             assertFalse(bar.lookup("#shell-addresses-use").isMouseTransparent());
             point(bar, 800);
 
             window.cluster.name(NODE, new NodeAddress("https://bao-8.eu.example.com:8200"));
-            window.shell.refresh();
+            window.model.refresh();
             Node send = window.laidOut().lookup("#shell-addresses-use");
             assertTrue(send.isMouseTransparent(), "another question");
             point(bar, 803);
@@ -193,8 +193,8 @@ class BannersTest {
     void aRequestFromOutsideIsAnsweredBeforeAnythingElse() {
         Toolkit.run(() -> {
             SampleWindow window = limited();
-            ExternalRequest asked = new ExternalRequest(window.shell);
-            Banners banners = new Banners(window.shell, asked, _ -> {});
+            ExternalRequest asked = new ExternalRequest(window.model);
+            Banners banners = new Banners(window.model, asked, _ -> {});
             asked.link("reseat:garbage");
             assertEquals("shell-asked", banners.cardsProperty().get().getFirst().id());
         });
@@ -205,13 +205,13 @@ class BannersTest {
         Toolkit.run(() -> {
             SampleWindow window = SampleWindow.connected();
             new Scene(window.parts.window(), 900, 640);
-            BackgroundRuns background = window.shell.services().windows().background();
+            BackgroundRuns background = window.model.services().windows().background();
             background.showUnreadable("The record of a reload can’t be read.");
-            ExternalRequest asked = new ExternalRequest(window.shell);
-            Banners banners = new Banners(window.shell, asked, _ -> {});
+            ExternalRequest asked = new ExternalRequest(window.model);
+            Banners banners = new Banners(window.model, asked, _ -> {});
             asked.link("reseat:garbage");
             assertEquals(2, banners.cardsProperty().get().size());
-            window.shell.disconnect();
+            window.model.disconnect();
             window.press("#run-unreadable-close");
             assertEquals(List.of(), shown(window));
         });
@@ -222,7 +222,7 @@ class BannersTest {
     }
 
     private static void show(SampleWindow window, ReloadRun run, boolean over) {
-        BackgroundRuns background = window.shell.services().windows().background();
+        BackgroundRuns background = window.model.services().windows().background();
         background.show(new DetachedRun(run, over, () -> {}));
     }
 
@@ -231,7 +231,7 @@ class BannersTest {
         Toolkit.run(() -> {
             SampleWindow window = SampleWindow.connected();
             new Scene(window.parts.window(), 1280, 800);
-            window.shell.disconnect();
+            window.model.disconnect();
             end(window, PastRun.partial().run());
             String text = shown(window).getFirst();
             assertTrue(text.contains("the reload on prod-eu ended: partial."), text);
@@ -239,7 +239,7 @@ class BannersTest {
             assertTrue(text.contains("corp-sso v0.9.2: 3 mounts"), text);
             assertTrue(text.contains("Connect to " + SampleCluster.ADDRESS.value()), text);
 
-            window.shell.connect().signIn();
+            window.model.connect().signIn();
             assertFalse(shown(window).getFirst().contains("Connect to"));
             window.press("#run-left-open");
             assertNotNull(window.laidOut().lookup("#reload-verdict"));
@@ -288,7 +288,7 @@ class BannersTest {
         Toolkit.run(() -> {
             SampleWindow window = SampleWindow.connected();
             Scene scene = new Scene(window.parts.window(), 1280, 800);
-            window.shell.disconnect();
+            window.model.disconnect();
             TextField secret = (TextField) window.laidOut().lookup("#connect-secret");
             secret.requestFocus();
             secret.setText("s.");

@@ -45,7 +45,7 @@ class BoardJourneyTest {
                         Screen.BOARD,
                         980);
         until(() -> surface().isFocused() && !said().startsWith("Board of"));
-        return parts.shell();
+        return parts.model();
     }
 
     private Node surface() {

@@ -69,7 +69,7 @@ class ConnectPicturesTest {
                 picture(
                         "connect-failing",
                         () -> connect(Pictures.OFFER),
-                        w -> w.shell.connect().signIn(),
+                        w -> w.model.connect().signIn(),
                         "Tried: GET https://bao.eu.example.com:8200/v1/sys/health"),
                 small(
                         "connect-empty",
@@ -96,22 +96,22 @@ class ConnectPicturesTest {
                                 SampleWindow.before(
                                         FakeSignIn.failing(ELSEWHERE), OfferedSettings.NOTHING),
                         w -> {
-                            w.shell.connect().form().address().set("http://bao.example.com");
-                            w.shell.connect().previewServer();
+                            w.model.connect().form().address().set("http://bao.example.com");
+                            w.model.connect().previewServer();
                         },
                         "Use https://bao.example.com:8443"),
                 small(
                         "connect-slow",
                         () -> connect(Pictures.OFFER),
-                        w -> w.await().shell.connect().signIn(),
+                        w -> w.await().model.connect().signIn(),
                         "Signing in…"),
                 small(
                         "connect-missing",
                         () -> connect(OfferedSettings.NOTHING),
                         w -> {
-                            w.shell.connect().form().method().set(AuthMethod.USERPASS);
-                            w.shell.connect().form().address().set("bao.eu.example.com");
-                            w.shell.connect().signIn();
+                            w.model.connect().form().method().set(AuthMethod.USERPASS);
+                            w.model.connect().form().address().set("bao.eu.example.com");
+                            w.model.connect().signIn();
                             queued();
                         },
                         "Begin the address with https:// or http://"),
@@ -133,12 +133,12 @@ class ConnectPicturesTest {
                 small(
                         "connect-named",
                         ConnectPicturesTest::named,
-                        w -> w.shell.connect().previewServer(),
+                        w -> w.model.connect().previewServer(),
                         "OIDC · corp (Company account)"),
                 small(
                         "connect-ended",
                         SampleWindow::connected,
-                        w -> w.shell.signInAgain().run(),
+                        w -> w.model.signInAgain().run(),
                         "Your token has expired or was revoked."),
                 small(
                         "connect-factor",
@@ -189,12 +189,12 @@ class ConnectPicturesTest {
                 small(
                         "connect-certificate",
                         () -> connect(Pictures.OFFER),
-                        w -> w.shell.connect().form().method().set(AuthMethod.CERT),
+                        w -> w.model.connect().form().method().set(AuthMethod.CERT),
                         "In the same file"),
                 small(
                         "connect-approle",
                         () -> connect(Pictures.OFFER),
-                        w -> w.shell.connect().form().method().set(AuthMethod.APPROLE),
+                        w -> w.model.connect().form().method().set(AuthMethod.APPROLE),
                         "Secret ID"));
     }
 
@@ -204,12 +204,12 @@ class ConnectPicturesTest {
                 FakeSignIn.to(new FakeCluster(SampleCluster.full()))
                         .naming(new AuthMount(AuthMethod.OIDC, "corp", "Company account"));
         SampleWindow window = SampleWindow.before(signIn, OfferedSettings.NOTHING);
-        window.shell.connect().form().address().set(SampleCluster.ADDRESS.value());
+        window.model.connect().form().address().set(SampleCluster.ADDRESS.value());
         return window;
     }
 
     private static void ask(SampleWindow window, SignInQuestion question) {
-        var _ = window.shell.connect().asked().apply(question);
+        var _ = window.model.connect().asked().apply(question);
     }
 
     /// Lets the window do what it has put off.
@@ -222,7 +222,7 @@ class ConnectPicturesTest {
     /// A window with saved connections, of which one was changed and one deleted.
     private static SampleWindow saved() {
         SampleWindow window = connect(Pictures.OFFER);
-        SavedConnections all = window.shell.services().connections();
+        SavedConnections all = window.model.services().connections();
         SavedConnection eu =
                 saved("prod-eu", "bao.eu", Environment.PRODUCTION, AuthMethod.OIDC, "corp");
         all.add(eu);
@@ -231,15 +231,15 @@ class ConnectPicturesTest {
         all.add(old);
         all.add(saved("staging", "bao.stg", Environment.STAGING, AuthMethod.APPROLE, ""));
         all.delete(old);
-        window.shell.connect().select(eu);
-        window.shell.connect().form().user().set("plugin-admin");
+        window.model.connect().select(eu);
+        window.model.connect().form().user().set("plugin-admin");
         return window;
     }
 
     /// A window with this many connections. The first has everything that most people leave out.
     private static SampleWindow many(int count) {
         SampleWindow window = connect(OfferedSettings.NOTHING);
-        SavedConnections all = window.shell.services().connections();
+        SavedConnections all = window.model.services().connections();
         all.add(
                 SavedConnection.of(
                         Map.of(
@@ -257,14 +257,14 @@ class ConnectPicturesTest {
             Environment environment = i % 3 == 0 ? Environment.STAGING : Environment.PRODUCTION;
             all.add(saved("prod-" + i, "vault-" + i, environment, AuthMethod.OIDC, ""));
         }
-        window.shell.connect().select(all.all().getFirst());
+        window.model.connect().select(all.all().getFirst());
         return window;
     }
 
     /// Two of the connections are in use by other windows, and one of these can't be read now.
     private static SampleWindow elsewhere() {
         SampleWindow window = saved();
-        UiServices services = window.shell.services();
+        UiServices services = window.model.services();
         Optional<Assessment> seen = Optional.of(Assessment.of(SampleCluster.full()));
         List<SavedConnection> all = services.connections().all();
         for (SavedConnection used : all.subList(1, all.size())) {
@@ -311,10 +311,10 @@ class ConnectPicturesTest {
                 () -> SampleWindow.before(signIn, Pictures.OFFER),
                 w -> {
                     signIn.unanswered(w::await);
-                    w.shell.connect().form().method().set(method);
-                    w.shell.connect().form().user().set("alex");
-                    w.shell.connect().form().secret().set("secret");
-                    w.shell.connect().signIn();
+                    w.model.connect().form().method().set(method);
+                    w.model.connect().form().user().set("alex");
+                    w.model.connect().form().secret().set("secret");
+                    w.model.connect().signIn();
                 },
                 words);
     }

@@ -50,7 +50,7 @@ class ConnectRoomTest {
 
     private static SampleWindow window(SignIn server, OfferedSettings offer, int percent) {
         SampleWindow window = SampleWindow.before(server, offer);
-        window.shell.textPercentProperty().set(percent);
+        window.model.textPercentProperty().set(percent);
         window.shown(900, 640);
         return window;
     }
@@ -121,8 +121,8 @@ class ConnectRoomTest {
         check(
                 Pictures.OFFER,
                 w -> {
-                    w.shell.connect().previewServer();
-                    w.shell.connect().form().method().set(method);
+                    w.model.connect().previewServer();
+                    w.model.connect().form().method().set(method);
                 });
     }
 
@@ -131,9 +131,9 @@ class ConnectRoomTest {
         check(
                 OfferedSettings.NOTHING,
                 w -> {
-                    w.shell.connect().form().address().set("https://bao.example.com");
-                    w.shell.connect().previewServer();
-                    assertEquals("corp-employees", w.shell.connect().form().mount().get());
+                    w.model.connect().form().address().set("https://bao.example.com");
+                    w.model.connect().previewServer();
+                    assertEquals("corp-employees", w.model.connect().form().mount().get());
                 });
     }
 
@@ -157,7 +157,7 @@ class ConnectRoomTest {
                 Pictures.OFFER,
                 w -> {
                     w.parts.window().addEventHandler(OpenLink.ASKED, OpenLink::fail);
-                    var _ = w.shell.connect().asked().apply(question);
+                    var _ = w.model.connect().asked().apply(question);
                 });
     }
 
@@ -174,7 +174,7 @@ class ConnectRoomTest {
         FailedRequest tried = new FailedRequest("GET", new NodeAddress("https://" + LONG), "/v1/x");
         VaultFailure why =
                 new VaultFailure.Untrusted(tried, LONG, LONG, certificate, LONG, TlsCause.OTHER);
-        check(FakeSignIn.failing(why), Pictures.OFFER, w -> w.shell.connect().signIn());
+        check(FakeSignIn.failing(why), Pictures.OFFER, w -> w.model.connect().signIn());
     }
 
     @Test
@@ -191,8 +191,8 @@ class ConnectRoomTest {
                                                 "ca", "/etc/ssl/" + LONG + ".pem",
                                                 "proxy", "socks5://" + LONG + ":1080",
                                                 "note", "Ask " + LONG));
-                        w.shell.services().connections().add(saved);
-                        w.shell.connect().select(saved);
+                        w.model.services().connections().add(saved);
+                        w.model.connect().select(saved);
                     }
                     unfold(w);
                 });
@@ -203,7 +203,7 @@ class ConnectRoomTest {
         for (int percent : List.of(100, 200)) {
             Toolkit.run(() -> {
                 SampleWindow window = window(server(), OfferedSettings.NOTHING, percent);
-                ConnectModel connect = window.shell.connect();
+                ConnectModel connect = window.model.connect();
                 connect.form().method().set(AuthMethod.USERPASS);
                 connect.form().address().set("https://bao.eu.example.com:8200");
                 List<Double> before = places(window);

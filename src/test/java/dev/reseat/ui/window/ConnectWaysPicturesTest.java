@@ -72,7 +72,7 @@ class ConnectWaysPicturesTest {
                                 willing,
                                 expired,
                                 kubernetes.andThen(w ->
-                                        w.shell
+                                        w.model
                                                 .services()
                                                 .prompts()
                                                 .tell(
@@ -84,7 +84,7 @@ class ConnectWaysPicturesTest {
                                 "ssh",
                                 willing,
                                 new FakeKubectl(),
-                                w -> w.shell.connect().select(saveAll(w)),
+                                w -> w.model.connect().select(saveAll(w)),
                                 "through SSH jump",
                                 "Kubernetes eu"),
                         both(
@@ -108,7 +108,7 @@ class ConnectWaysPicturesTest {
                                 other,
                                 new FakeKubectl(),
                                 w -> {
-                                    w.shell.connect().select(saveAll(w));
+                                    w.model.connect().select(saveAll(w));
                                     w.write("#connect-secret", "s.token").press("#connect-sign-in");
                                 },
                                 "saved as “payments”",
@@ -124,7 +124,7 @@ class ConnectWaysPicturesTest {
 
     /// Saves one connection of each way, and returns the one through SSH.
     private static SavedConnection saveAll(SampleWindow window) {
-        var services = window.shell.services();
+        var services = window.model.services();
         SavedConnection forward =
                 SavedConnection.of(
                         Map.of(

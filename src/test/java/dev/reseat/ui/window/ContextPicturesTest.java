@@ -65,7 +65,7 @@ class ContextPicturesTest {
                         FakeSignIn.to(new FakeCluster(SampleCluster.full())),
                         OfferedSettings.NOTHING,
                         new FakeKubectl().withContexts(PROD, TEST));
-        window.shell.services().connections().add(saved("payments-test", TEST));
+        window.model.services().connections().add(saved("payments-test", TEST));
         return window;
     }
 

@@ -63,7 +63,7 @@ class CurePicturesTest {
                 picture(
                         "cure-unsaved",
                         CurePicturesTest::unsaved,
-                        w -> w.shell.detailsHistory().open(CORP),
+                        w -> w.model.detailsHistory().open(CORP),
                         "Why can’t it save?",
                         "1 mount can’t save",
                         "Step down very-long-bao-0.region.example.internal:8200…"),
@@ -78,7 +78,7 @@ class CurePicturesTest {
                         "cure-unsaved-plan",
                         CurePicturesTest::unsaved,
                         w -> {
-                            w.shell.detailsHistory().open(CORP);
+                            w.model.detailsHistory().open(CORP);
                             w.press("#details-heal");
                         },
                         "Check first"),

@@ -73,7 +73,7 @@ class DetailsActionsTest {
     void eachButtonMakesItsPlan() {
         Toolkit.run(() -> {
             SampleWindow window = window();
-            window.shell.selection().set(List.of(MountPath.auth("corp-partners")));
+            window.model.selection().set(List.of(MountPath.auth("corp-partners")));
             window.open(new DetailsTarget.OfMount(MountPath.auth("corp"))).press("#details-reload");
             assertReloads(window, "corp");
 
@@ -86,7 +86,7 @@ class DetailsActionsTest {
                     "corp-sso v0.9.0",
                     ((ReloadTarget.CatalogEntry) window.plan().choice().target()).label());
             assertEquals(1, window.plan().steps().size());
-            window.shell.selection().set(List.of(MountPath.auth("corp")));
+            window.model.selection().set(List.of(MountPath.auth("corp")));
             assertReloads(window, "corp");
 
             window.open(database("oracle-db")).press("#details-version-0-connections");

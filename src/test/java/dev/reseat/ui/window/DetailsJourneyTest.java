@@ -59,7 +59,7 @@ class DetailsJourneyTest {
                                 Environment.PRODUCTION,
                                 Screen.BOARD,
                                 width)
-                        .shell();
+                        .model();
         robot.interact(() ->
                 model.detailsHistory().open(new DetailsTarget.OfMount(MountPath.auth("corp"))));
         until(() -> robot.shows("#details-why-title"));

@@ -18,16 +18,16 @@ import org.junit.jupiter.api.Test;
 
 class ExternalRequestTest {
     private final FakeCluster cluster = new FakeCluster(SampleCluster.half(), SampleCluster.full());
-    private final WindowModel shell =
+    private final WindowModel model =
             Pictures.model(FakeServices.of(Pictures.HERE, Pictures.CLOCK), FakeSignIn.to(cluster));
-    private final ExternalRequest asked = new ExternalRequest(shell);
+    private final ExternalRequest asked = new ExternalRequest(model);
 
     private Notice said() {
         return asked.askedProperty().get().orElseThrow();
     }
 
     private SavedConnection save(String name) {
-        return shell.services()
+        return model.services()
                 .connections()
                 .add(
                         SavedConnection.of(
@@ -48,14 +48,14 @@ class ExternalRequestTest {
                 said().advice());
         SavedConnection saved = save("production");
         asked.link("reseat://connect/production");
-        assertEquals(saved.address(), shell.connect().form().address().get());
-        assertEquals(Optional.empty(), shell.connectionProperty().get());
+        assertEquals(saved.address(), model.connect().form().address().get());
+        assertEquals(Optional.empty(), model.connectionProperty().get());
         assertEquals(0, cluster.readings());
     }
 
     @Test
     void anOpenConnectionStays() {
-        shell.connect().signIn();
+        model.connect().signIn();
         save("elsewhere");
         asked.link("reseat://connect/elsewhere");
         assertTrue(said().advice().contains("is still connected to bao.eu.example.com"));
@@ -63,7 +63,7 @@ class ExternalRequestTest {
         assertEquals("Reseat was asked to open the practice cluster.", said().sentence());
         assertEquals(
                 Environment.PRODUCTION,
-                shell.connectionProperty().get().orElseThrow().environment());
+                model.connectionProperty().get().orElseThrow().environment());
     }
 
     @Test
@@ -78,7 +78,7 @@ class ExternalRequestTest {
         asked.practice("openbao-2.7.2", "all-well");
         assertEquals(Optional.empty(), asked.askedProperty().get());
         assertEquals(
-                Environment.PRACTICE, shell.connectionProperty().get().orElseThrow().environment());
+                Environment.PRACTICE, model.connectionProperty().get().orElseThrow().environment());
     }
 
     @Test
@@ -87,7 +87,7 @@ class ExternalRequestTest {
         asked.dismiss();
         assertEquals(Optional.empty(), asked.askedProperty().get());
         asked.link("reseat://connect/production");
-        shell.connect().signIn();
+        model.connect().signIn();
         assertEquals(Optional.empty(), asked.askedProperty().get());
     }
 }

@@ -46,7 +46,7 @@ class FirstStartTest {
         Toolkit.run(() -> {
             SampleWindow window = window();
             assertEquals(List.of("connect-practice-start"), blue(window));
-            window.shell.connect().form().address().set("https://bao.example.com");
+            window.model.connect().form().address().set("https://bao.example.com");
             assertEquals(List.of("connect-sign-in"), blue(window));
         });
     }
@@ -56,7 +56,7 @@ class FirstStartTest {
         Toolkit.run(() -> {
             SampleWindow window = window();
             assertTrue(top(window, ".practice-card") < top(window, "#connect-import"));
-            window.shell
+            window.model
                     .services()
                     .connections()
                     .add(SavedConnection.of(Map.of("name", "eu", "address", "https://eu")));
@@ -69,7 +69,7 @@ class FirstStartTest {
         Toolkit.run(() -> {
             SampleWindow window = window();
             assertFalse(window.laidOut().lookup("#connect-use-environment").isVisible());
-            window.shell.connect().offer(Pictures.OFFER);
+            window.model.connect().offer(Pictures.OFFER);
             Node card = window.laidOut().lookup("#connect-use-environment");
             assertTrue(card.isVisible());
             assertTrue(

@@ -105,9 +105,9 @@ class HugeNamesTest {
                         null);
         SampleWindow window =
                 SampleWindow.before(new HttpSignIn(InstantSource.system(), Optional::empty), offer);
-        window.shell.connect().signIn();
+        window.model.connect().signIn();
         assertEquals(
-                1, window.shell.snapshots().shownProperty().get().orElseThrow().mounts().size());
+                1, window.model.snapshots().shownProperty().get().orElseThrow().mounts().size());
         return window;
     }
 

@@ -43,7 +43,7 @@ class JourneyTest {
                         1200);
         window = parts.window();
         until(() -> robot.shows("#mounts-table") && rows("#mounts-table") == 28);
-        return parts.shell();
+        return parts.model();
     }
 
     private int rows(String table) {

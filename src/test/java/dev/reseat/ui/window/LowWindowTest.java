@@ -36,7 +36,7 @@ class LowWindowTest {
             popovers(w);
             dialogs(w);
             reload(w);
-            w.shell.disconnect();
+            w.model.disconnect();
             assertUsable(w, "#connect-sign-in");
         });
     }
@@ -65,7 +65,7 @@ class LowWindowTest {
                 .press("#version-more");
         assertUsable(w, "#version-register");
         w.press("#version-cancel").press("#details-close");
-        w.shell.copies().open(Optional.empty());
+        w.model.copies().open(Optional.empty());
         assertUsable(w.press("#copy-keep"), "#copy-start");
         w.press("#copy-cancel");
     }
@@ -77,7 +77,7 @@ class LowWindowTest {
         w.parts.reload().send("bao.eu.example.com");
         w.runs.sent(0);
         assertUsable(w, "#reload-events");
-        w.shell.disconnect();
+        w.model.disconnect();
         assertUsable(w, "#reload-leave-finish");
         w.press("#reload-leave-stay");
         w.runs.answered(0, new Answer.Lost("the connection broke")).closed();

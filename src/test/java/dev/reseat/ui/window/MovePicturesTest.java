@@ -101,7 +101,7 @@ class MovePicturesTest {
                         w -> {
                             w.show(SampleCluster.withLongNodeNames(SampleCluster.full()));
                             w.choose(THREE).arrange();
-                            w.shell.copies().open(Optional.empty());
+                            w.model.copies().open(Optional.empty());
                             ChoiceBox<?> fault =
                                     (ChoiceBox<?>)
                                             w.laidOut().lookup("#copy").lookup(".choice-box");

@@ -51,7 +51,7 @@ class PastJourneyTest {
     }
 
     private void reload(WindowParts made) {
-        robot.interact(() -> made.shell().selection().set(List.of(MountPath.auth("corp"))));
+        robot.interact(() -> made.model().selection().set(List.of(MountPath.auth("corp"))));
         until(() -> made.reload().stateProperty().get() instanceof ReloadState.Planning);
         robot.interact(() -> {
             made.reload().review();
@@ -142,7 +142,7 @@ class PastJourneyTest {
     void aReloadThatTouchedAMountLeadsFromItsDetailsToItsResults() {
         WindowParts made = open(1000);
         robot.interact(() ->
-                made.shell()
+                made.model()
                         .detailsHistory()
                         .open(new DetailsTarget.OfMount(MountPath.auth("corp"))));
         String link = "#details-run-" + ID;
@@ -151,7 +151,7 @@ class PastJourneyTest {
         robot.push(KeyCode.SPACE);
         until(() -> robot.focused("#reload-evidence-table"));
         // in a narrow window, the details would cover the run
-        assertTrue(made.shell().detailsHistory().openedProperty().get().isEmpty());
+        assertTrue(made.model().detailsHistory().openedProperty().get().isEmpty());
     }
 
     @Test
@@ -176,13 +176,13 @@ class PastJourneyTest {
         DetailsTarget corp = new DetailsTarget.OfMount(MountPath.auth("corp"));
         reload(made);
         until(() -> made.reload().stateProperty().get() instanceof ReloadState.Running);
-        robot.interact(() -> made.shell().detailsHistory().open(corp));
+        robot.interact(() -> made.model().detailsHistory().open(corp));
         until(() -> robot.shows("#details-run-" + ID));
         past.run(0, "auth/corp/ alone", "verified", "It now runs v0.9.2.");
         robot.interact(runs::closed);
         // the end of a run closes the details to show its verdict
-        until(() -> made.shell().detailsHistory().openedProperty().get().isEmpty());
-        robot.interact(() -> made.shell().detailsHistory().open(corp));
+        until(() -> made.model().detailsHistory().openedProperty().get().isEmpty());
+        robot.interact(() -> made.model().detailsHistory().open(corp));
         until(() -> robot.lookup("verified · auth/corp/ alone").tryQuery().isPresent());
     }
 
@@ -194,7 +194,7 @@ class PastJourneyTest {
         robot.push(KeyCode.DOWN);
         Object chosen = list().getSelectionModel().getSelectedItem();
         past.run(-1, "of another", "verified", "It runs.");
-        robot.interact(() -> made.shell().refresh());
+        robot.interact(() -> made.model().refresh());
         until(() -> list().getItems().size() == 3);
         assertEquals(2, list().getSelectionModel().getSelectedIndex());
         assertEquals(chosen, list().getSelectionModel().getSelectedItem());
@@ -208,13 +208,13 @@ class PastJourneyTest {
     void aRunOfAnotherReseatComesIntoTheDetailsAndTakesNotTheKeyboard() {
         WindowParts made = open(1200);
         robot.interact(() ->
-                made.shell()
+                made.model()
                         .detailsHistory()
                         .open(new DetailsTarget.OfMount(MountPath.auth("corp"))));
         until(() -> robot.shows("#details-run-" + ID));
         robot.interact(() -> robot.lookup("#details-run-" + ID).query().requestFocus());
         past.run(0, "of another", "verified", "It runs.");
-        robot.interact(() -> made.shell().refresh());
+        robot.interact(() -> made.model().refresh());
         until(() -> robot.lookup("verified · of another").tryQuery().isPresent());
         assertTrue(robot.focused("#details-run-" + ID));
     }

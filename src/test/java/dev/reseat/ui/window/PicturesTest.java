@@ -129,7 +129,7 @@ class PicturesTest {
                         "trouble-details",
                         PicturesTest::troubled,
                         w ->
-                                w.shell
+                                w.model
                                         .detailsHistory()
                                         .open(new DetailsTarget.OfMount(MountPath.auth("corp-ci"))),
                         "Reload on bao-3…"),
@@ -180,15 +180,15 @@ class PicturesTest {
 
     static SampleWindow tunnel() {
         SampleWindow window = SampleWindow.staging(SampleCluster.full());
-        window.shell.disconnect();
+        window.model.disconnect();
         window.cluster.name(
                 Stream.of("bao-0", "bao-1", "bao-2")
                         .map(n -> new NodeAddress("https://" + n + ".eu.example.com:8200"))
                         .toArray(NodeAddress[]::new));
-        window.shell.connect().form().address().set("http://127.0.0.1:8200");
-        window.shell.connect().environmentProperty().set(Environment.LOCAL);
-        window.shell.connect().form().secret().set("t");
-        window.shell.connect().signIn();
+        window.model.connect().form().address().set("http://127.0.0.1:8200");
+        window.model.connect().environmentProperty().set(Environment.LOCAL);
+        window.model.connect().form().secret().set("t");
+        window.model.connect().signIn();
         return window.go(Screen.MOUNTS);
     }
 
@@ -225,15 +225,15 @@ class PicturesTest {
                         "namespaces-waiting",
                         w -> {
                             namespaces(w);
-                            w.shell.live().hold(true);
-                            w.shell.navigation().namespaces().go(new Namespace("team-payments/eu"));
+                            w.model.live().hold(true);
+                            w.model.navigation().namespaces().go(new Namespace("team-payments/eu"));
                         },
                         "Reseat will switch to team-payments/eu"),
                 picture(
                         "all-namespaces",
                         w -> {
                             w.cluster.spread(SpreadCluster.all());
-                            w.shell.toggleAllNamespaces();
+                            w.model.toggleAllNamespaces();
                         },
                         "4 of 5 namespaces read"));
     }
@@ -245,7 +245,7 @@ class PicturesTest {
 
     private static void namespaces(SampleWindow window) {
         window.cluster.spread(SpreadCluster.all());
-        window.shell.navigation().namespaces().refresh();
+        window.model.navigation().namespaces().refresh();
         WindowAccess.popovers(window).namespaces.open();
     }
 
@@ -282,11 +282,11 @@ class PicturesTest {
                 small(
                         "live-paused",
                         w -> {
-                            w.shell.live().togglePause();
+                            w.model.live().togglePause();
                             w.pass(400);
                         },
                         "paused"),
-                picture("live-held", w -> w.shell.live().hold(true), "paused during reload"),
+                picture("live-held", w -> w.model.live().hold(true), "paused during reload"),
                 small(
                         "live-gone",
                         w -> fail(w, SampleCluster.GONE).pass(70).pass(60),

@@ -45,7 +45,7 @@ class PlanPanelTest {
         SampleWindow window =
                 SampleWindow.staging(
                         SampleCluster.stretched(5).withRights(Example.known(Trials.all())));
-        window.shell.textPercentProperty().set(percent);
+        window.model.textPercentProperty().set(percent);
         Scene scene = window.shown(900, 640);
         window.laidOut();
         List<MountPath> corp =

@@ -23,7 +23,7 @@ class ReferenceKeysTest {
     void everyKeyIsListed() throws Exception {
         List<Command> commands =
                 Toolkit.on(() -> {
-                    WindowModel model = SampleWindow.connected().shell;
+                    WindowModel model = SampleWindow.connected().model;
                     return Commands.of(model, () -> null, () -> {});
                 });
         Stream<ScreenKey> everywhere =

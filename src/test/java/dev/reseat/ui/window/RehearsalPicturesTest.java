@@ -51,7 +51,7 @@ class RehearsalPicturesTest {
                                 rehearse(w, _ -> new Starts())
                                         .write(
                                                 "#rehearsal-confirm-name",
-                                                w.shell
+                                                w.model
                                                         .connectionProperty()
                                                         .get()
                                                         .orElseThrow()
@@ -154,7 +154,7 @@ class RehearsalPicturesTest {
     }
 
     private static SampleWindow rehearse(SampleWindow window, IntFunction<Outcome> outcomes) {
-        if (window.shell.selection().mounts().isEmpty()) {
+        if (window.model.selection().mounts().isEmpty()) {
             window.choose(THREE);
         }
         window.runs.rehearsing(Trials.of(window.plan(), outcomes));

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class ReloadJourneyTest {
     private final QuickRobot robot = new QuickRobot();
     private @Nullable MainWindow window;
-    private @Nullable ReloadModel model;
+    private @Nullable ReloadModel reload;
     private final FakeRuns runs = FakeRuns.willing();
 
     private WindowModel open(Environment environment) {
@@ -48,18 +48,18 @@ class ReloadJourneyTest {
                         environment,
                         Screen.MOUNTS,
                         width);
-        model = parts.reload();
+        reload = parts.reload();
         window = parts.window();
         robot.interact(() ->
-                parts.shell()
+                parts.model()
                         .selection()
                         .set(Set.of(MountPath.auth("corp"), MountPath.auth("corp-partners"))));
-        until(() -> model().stateProperty().get() instanceof ReloadState.Planning);
-        return parts.shell();
+        until(() -> reload().stateProperty().get() instanceof ReloadState.Planning);
+        return parts.model();
     }
 
-    private ReloadModel model() {
-        return Objects.requireNonNull(model);
+    private ReloadModel reload() {
+        return Objects.requireNonNull(reload);
     }
 
     @Test
@@ -115,8 +115,8 @@ class ReloadJourneyTest {
         MainWindow narrow = Objects.requireNonNull(window);
         robot.interact(() -> {
             assertFalse(narrow.workspace().panel().shows());
-            model().review();
-            model().send("");
+            reload().review();
+            reload().send("");
         });
         until(() -> robot.shows("#reload-evidence-table") && narrow.workspace().panel().shows());
         assertFalse(robot.shows("#reload-evidence-verdict"));
@@ -138,19 +138,19 @@ class ReloadJourneyTest {
 
     @Test
     void whoBeginsAtTheBoardStaysThereUntilTheVerdictIsClosed() {
-        WindowModel shell = open(Environment.LOCAL);
+        WindowModel model = open(Environment.LOCAL);
         robot.interact(() -> {
-            shell.go(Screen.BOARD);
+            model.go(Screen.BOARD);
             assertFalse(robot.shows("#board-stage"));
-            model().review();
-            model().send("");
+            reload().review();
+            reload().send("");
         });
         until(() -> robot.shows("#reload-progress"));
         assertFalse(robot.shows("#board-stage"), "the open panel says the same");
         SidePanel panel = Objects.requireNonNull(window).workspace().panel();
         robot.interact(panel::hide);
         until(() -> robot.shows("#board-stage"));
-        assertEquals(Screen.BOARD, shell.screenProperty().get());
+        assertEquals(Screen.BOARD, model.screenProperty().get());
         assertTrue(stage().startsWith("reloading: "), this::stage);
         assertFalse(robot.shows("#board-stage-done"), "a run has to end before it can be closed");
         runs.sent(0).done(0).down(0, 4);
@@ -164,7 +164,7 @@ class ReloadJourneyTest {
         until(() -> robot.shows("#reload-evidence-table"));
         robot.interact(panel::toggle);
         assertFalse(robot.shows("#reload-to-evidence"), "there already");
-        robot.interact(() -> shell.go(Screen.BOARD));
+        robot.interact(() -> model.go(Screen.BOARD));
         QuickRobot.fire("#run-evidence");
         until(() -> robot.shows("#reload-to-evidence"));
         robot.interact(panel::hide);
@@ -178,7 +178,7 @@ class ReloadJourneyTest {
 
     @Test
     void aRunThatHasMoreToSendIsNotLeftWithoutAQuestion() {
-        WindowModel shell = open(Environment.LOCAL);
+        WindowModel model = open(Environment.LOCAL);
         robot.clickOn("#reload-review");
         until(() -> robot.focused("#reload-confirm-send"));
         robot.push(KeyCode.SPACE);
@@ -186,9 +186,9 @@ class ReloadJourneyTest {
         runs.sent(0);
         robot.push(QuickRobot.SHORTCUT, KeyCode.L);
         until(() -> robot.focused("#reload-leave-finish"));
-        assertTrue(shell.connectionProperty().get().isPresent());
+        assertTrue(model.connectionProperty().get().isPresent());
         robot.push(KeyCode.SPACE);
-        until(() -> shell.connectionProperty().get().isEmpty());
+        until(() -> model.connectionProperty().get().isEmpty());
         assertEquals(List.of("finish"), runs.asked());
         assertTrue(robot.shows("#connect-address"));
     }

@@ -63,7 +63,7 @@ class ReloadPicturesTest {
                         "plan-read-only",
                         w -> {
                             w.cluster.readOnly(true);
-                            w.choose(THREE).shell.refresh();
+                            w.choose(THREE).model.refresh();
                         },
                         "This connection is read-only."),
                 small(
@@ -121,7 +121,7 @@ class ReloadPicturesTest {
                         "leave",
                         w -> {
                             w.begin(THREE).runs.sent(0);
-                            w.shell.disconnect();
+                            w.model.disconnect();
                         },
                         "This reload isn’t finished"),
                 small(
@@ -137,7 +137,7 @@ class ReloadPicturesTest {
                         "left-crash-elsewhere",
                         w -> {
                             left(w);
-                            w.shell.connect().signIn();
+                            w.model.connect().signIn();
                         },
                         "Show results"));
     }
@@ -150,8 +150,8 @@ class ReloadPicturesTest {
     }
 
     private static void leave(SampleWindow window, ReloadRun run, boolean over) {
-        window.shell.disconnectNow();
-        window.shell.services().windows().background().show(new DetachedRun(run, over, () -> {}));
+        window.model.disconnectNow();
+        window.model.services().windows().background().show(new DetachedRun(run, over, () -> {}));
     }
 
     private static DynamicTest run(String name, Consumer<FakeRuns> events, String... words) {
@@ -255,7 +255,7 @@ class ReloadPicturesTest {
                         },
                         "Mount auth/corp-partners/ of plugin corp-sso"),
                 board("choosing", w -> w.choose(THREE), "v0.9.2, selected."),
-                board("due", w -> w.shell.board().show(MountFilter.DUE), "Needs reload 3"),
+                board("due", w -> w.model.board().show(MountFilter.DUE), "Needs reload 3"),
                 board(
                         "connections",
                         ReloadPicturesTest::connections,
@@ -282,13 +282,13 @@ class ReloadPicturesTest {
                         "board-14000",
                         () -> SampleWindow.staging(large).go(Screen.BOARD),
                         w -> {
-                            w.shell
+                            w.model
                                     .board()
                                     .settings()
                                     .groupingProperty()
                                     .set(Grouping.PATH.place());
                             press(w, KeyCode.F8, KeyCode.F8, KeyCode.F8);
-                            w.shell.board().select(MountFilter.DUE);
+                            w.model.board().select(MountFilter.DUE);
                         },
                         "149 mounts"),
                 picture(
@@ -313,7 +313,7 @@ class ReloadPicturesTest {
 
     private static void connections(SampleWindow window) {
         press(window, KeyCode.DOWN, KeyCode.END, KeyCode.LEFT);
-        window.shell.selection().set(List.of(MountPath.secret("db-ledger")));
+        window.model.selection().set(List.of(MountPath.secret("db-ledger")));
     }
 
     private static Node surface(SampleWindow window) {

@@ -188,12 +188,12 @@ class ScopeJourneyTest {
 
         reloadByName(parts);
         robot.interact(() -> {
-            parts.shell().disconnect();
-            parts.shell().connect().signIn();
+            parts.model().disconnect();
+            parts.model().connect().signIn();
         });
         until(() ->
-                parts.shell().snapshots().shownProperty().get().isPresent()
-                        && !parts.shell().readingProperty().get());
+                parts.model().snapshots().shownProperty().get().isPresent()
+                        && !parts.model().readingProperty().get());
         assertNextPlanHasACanary(parts);
     }
 
@@ -201,9 +201,9 @@ class ScopeJourneyTest {
     private void refresh(WindowParts parts, UnaryOperator<List<Node>> change) {
         ClusterSnapshot before = SampleCluster.inRoot(Example.BAO_2_7);
         ClusterSnapshot now = before.withNodes(before.nodes().map(change));
-        parts.shell().snapshots().publish(now);
+        parts.model().snapshots().publish(now);
         until(() ->
-                parts.shell()
+                parts.model()
                                 .snapshots()
                                 .shownProperty()
                                 .get()
@@ -256,8 +256,8 @@ class ScopeJourneyTest {
         until(() -> robot.focused("#palette-query"));
         robot.write("scope node by");
         until(() ->
-                Rows.found(parts.shell().palette()).size() > 1
-                        && Rows.found(parts.shell().palette()).get(1)
+                Rows.found(parts.model().palette()).size() > 1
+                        && Rows.found(parts.model().palette()).get(1)
                                 instanceof PaletteRow.Entry first
                         && first.title().equals("Scope: Node by node"));
         robot.push(KeyCode.ENTER);

@@ -45,7 +45,7 @@ class ServerPreviewPicturesTest {
     Stream<DynamicTest> answers() {
         Consumer<SampleWindow> unfold =
                 w -> {
-                    w.shell.connect().previewServer();
+                    w.model.connect().previewServer();
                     w.press("#connect-server-quote");
                 };
         return Stream.concat(
@@ -60,7 +60,7 @@ class ServerPreviewPicturesTest {
 
     @TestFactory
     Stream<DynamicTest> failures() {
-        Consumer<SampleWindow> look = w -> w.shell.connect().previewServer();
+        Consumer<SampleWindow> look = w -> w.model.connect().previewServer();
         return Stream.of(
                         both("unknown-host", unknownHost(), look, "DNS lookup: no such host"),
                         both(
@@ -71,7 +71,7 @@ class ServerPreviewPicturesTest {
                         both(
                                 "refused-twice",
                                 REFUSED,
-                                look.andThen(w -> w.shell.connect().signIn()),
+                                look.andThen(w -> w.model.connect().signIn()),
                                 "TCP connection: connection refused"),
                         both(
                                 "untrusted",

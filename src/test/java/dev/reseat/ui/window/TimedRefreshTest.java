@@ -20,32 +20,32 @@ import org.junit.jupiter.api.Test;
 class TimedRefreshTest {
     private final HandClock clock = new HandClock(SampleCluster.READ);
     private final FakeCluster cluster = new FakeCluster(SampleCluster.reachable());
-    private final WindowModel shell =
+    private final WindowModel model =
             Pictures.model(FakeServices.of(Pictures.HERE, clock), FakeSignIn.to(cluster));
-    private final ReloadModel reload = new ReloadFeature(shell, FakeRuns.willing()).reload();
+    private final ReloadModel reload = new ReloadFeature(model, FakeRuns.willing()).reload();
 
     @BeforeEach
     void signInAndWait() {
-        shell.connect().signIn();
+        model.connect().signIn();
         waitAMinute();
     }
 
     private void waitAMinute() {
         clock.pass(Duration.ofMinutes(1));
-        shell.tick();
+        model.tick();
     }
 
     @Test
     void signInAndRefreshReadConnectionsButTheTimerDoesNot() {
         assertEquals(List.of(2, 1), List.of(cluster.readings(), cluster.untimedReadings()));
 
-        shell.refresh();
+        model.refresh();
         assertEquals(2, cluster.untimedReadings());
     }
 
     @Test
     void aPlanForAnEngineReadsThemWhenItIsOpenedAndConfirmedButNotWhileItWaits() {
-        shell.selection().set(List.of(MountPath.secret("db-ledger")));
+        model.selection().set(List.of(MountPath.secret("db-ledger")));
         assertEquals(2, cluster.untimedReadings());
 
         waitAMinute();
@@ -57,7 +57,7 @@ class TimedRefreshTest {
 
     @Test
     void aPlanForOtherMountsDoesNotReadThem() {
-        shell.selection().set(List.of(MountPath.auth("corp")));
+        model.selection().set(List.of(MountPath.auth("corp")));
         reload.review();
 
         assertEquals(1, cluster.untimedReadings());

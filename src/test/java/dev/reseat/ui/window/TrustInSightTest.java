@@ -48,11 +48,11 @@ class TrustInSightTest {
                             SampleWindow.before(
                                     FakeSignIn.failing(UNKNOWN_CA), OfferedSettings.NOTHING);
                     Scene scene = window.shown(width, height);
-                    window.shell.connect().form().address().set(SampleCluster.ADDRESS.value());
-                    window.shell.connect().previewServer();
+                    window.model.connect().form().address().set(SampleCluster.ADDRESS.value());
+                    window.model.connect().previewServer();
                     if (signsIn) {
-                        window.shell.connect().form().secret().set("s.token");
-                        window.shell.connect().signIn();
+                        window.model.connect().form().secret().set("s.token");
+                        window.model.connect().signIn();
                     }
                     Node trust = window.laidOut().lookup("#connect-trust");
                     Pictures.write("connect-trust-" + width + (signsIn ? "-tried" : ""), scene);

@@ -41,7 +41,7 @@ class TrustPicturesTest {
     }
 
     private static void signIn(SampleWindow window) {
-        window.shell.connect().signIn();
+        window.model.connect().signIn();
     }
 
     private static SampleWindow failing(VaultFailure why) {
@@ -78,8 +78,8 @@ class TrustPicturesTest {
                                 "\nTrusted: %s\nShown:   %s"
                                         .formatted(SHOWN.fingerprint(), "B1:".repeat(31) + "0C")));
         SavedConnection lab = certificate("").pinned(SHOWN.fingerprint());
-        window.shell.services().connections().add(lab);
-        window.shell.connect().select(lab);
+        window.model.services().connections().add(lab);
+        window.model.connect().select(lab);
         return window;
     }
 
@@ -109,7 +109,7 @@ class TrustPicturesTest {
                 small(
                         "connect-pkcs12",
                         () -> failing(SampleCluster.GONE),
-                        w -> w.shell.connect().select(certificate("/home/alex/alex.p12")),
+                        w -> w.model.connect().select(certificate("/home/alex/alex.p12")),
                         "Passphrase"));
     }
 }

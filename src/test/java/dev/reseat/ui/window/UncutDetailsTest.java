@@ -35,7 +35,7 @@ class UncutDetailsTest {
     /// Opens the smallest window, and shows it.
     private static SampleWindow window(int percent) {
         SampleWindow window = SampleWindow.connected();
-        window.shell.textPercentProperty().set(percent);
+        window.model.textPercentProperty().set(percent);
         window.shown(900, 640);
         window.laidOut();
         return window;
@@ -96,7 +96,7 @@ class UncutDetailsTest {
     void theHistoryShowsEveryTextWhole(int percent) {
         Toolkit.run(() -> {
             SampleWindow window = SampleWindow.connected(HistoryPicturesTest.realistic());
-            window.shell.textPercentProperty().set(percent);
+            window.model.textPercentProperty().set(percent);
             window.shown(900, 1200);
             window.go(Screen.RESULTS).laidOut();
             List<Labeled> texts =

@@ -36,18 +36,18 @@ class UnknownPicturesTest {
                 picture(
                         "unknown-details",
                         UnknownPicturesTest::limited,
-                        w -> w.shell.detailsHistory().open(ACME),
+                        w -> w.model.detailsHistory().open(ACME),
                         "can’t tell whether it responds on bao-1: the server’s rate limit",
                         "v1.5.0 · unknown"),
-                small("unknown-board", UnknownPicturesTest::limited, w -> w.shell.go(Screen.BOARD)),
+                small("unknown-board", UnknownPicturesTest::limited, w -> w.model.go(Screen.BOARD)),
                 picture(
                         "unknown-board",
                         UnknownPicturesTest::limited,
-                        w -> w.shell.go(Screen.BOARD)),
+                        w -> w.model.go(Screen.BOARD)),
                 small(
                         "unknown-mounts",
                         UnknownPicturesTest::limited,
-                        w -> w.shell.go(Screen.MOUNTS),
+                        w -> w.model.go(Screen.MOUNTS),
                         "unknown on bao-1"),
                 picture(
                         "tainted-details",
@@ -55,7 +55,7 @@ class UnknownPicturesTest {
                                 atOneNode(row ->
                                         row.withDown(
                                                 "no handler for route \"acme/\". route entry is tainted.")),
-                        w -> w.shell.detailsHistory().open(ACME),
+                        w -> w.model.detailsHistory().open(ACME),
                         "No reload cures it."));
     }
 

@@ -34,18 +34,18 @@ class WindowThreadsTest {
     private final FakeRuns runs = FakeRuns.willing();
     private final FakeCluster cluster =
             new FakeCluster(SampleCluster.reachable()).spread(SpreadCluster.all());
-    private final WindowModel shell = Pictures.model(services, FakeSignIn.to(cluster));
-    private final ReloadModel reload = new ReloadFeature(shell, runs).reload();
+    private final WindowModel model = Pictures.model(services, FakeSignIn.to(cluster));
+    private final ReloadModel reload = new ReloadFeature(model, runs).reload();
 
     private Runnable afterEachTurn = () -> {};
 
     private void begin() {
-        shell.connect().signIn();
+        model.connect().signIn();
         settle();
-        shell.selection().set(List.of(CORP));
+        model.selection().set(List.of(CORP));
         settle();
         reload.review();
-        reload.send(shell.connectionProperty().get().orElseThrow().name());
+        reload.send(model.connectionProperty().get().orElseThrow().name());
         settle();
     }
 
@@ -54,7 +54,7 @@ class WindowThreadsTest {
     }
 
     private @Nullable ReloadRun board() {
-        return shell.board().runProperty().get().map(s -> s.run()).orElse(null);
+        return model.board().runProperty().get().map(s -> s.run()).orElse(null);
     }
 
     /// Takes one turn of a thread that has work.

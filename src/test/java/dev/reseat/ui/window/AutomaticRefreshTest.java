@@ -25,7 +25,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// Automatic refresh of the window over time.
-class ShellLiveTest {
+class AutomaticRefreshTest {
     private static final VaultFailure GONE =
             new VaultFailure.Unreachable(
                     new FailedRequest("GET", SampleCluster.ADDRESS, "/v1/sys/health"),

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /// Searching, pausing and reading changes by keyboard, in the real window with real threads.
 @Headless
-class ShellJourneyTest {
+class WindowKeysJourneyTest {
     private final QuickRobot robot = new QuickRobot();
     private final HandClock clock = new HandClock(SampleCluster.READ);
     private final FakeCluster cluster = new FakeCluster(SampleCluster.full());
@@ -42,7 +42,7 @@ class ShellJourneyTest {
                         Environment.PRODUCTION,
                         Screen.MOUNTS,
                         1200)
-                .shell();
+                .model();
     }
 
     private static String first(WindowModel model) {

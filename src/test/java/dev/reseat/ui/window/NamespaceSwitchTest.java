@@ -35,7 +35,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// Switching between namespaces.
-class ShellNamespacesTest {
+class NamespaceSwitchTest {
     private final HandClock clock = new HandClock(SampleCluster.READ);
     private final FakeCluster cluster =
             new FakeCluster(SampleCluster.full()).spread(SpreadCluster.all());
