@@ -14,6 +14,8 @@ import dev.reseat.app.files.SeenClusters;
 import dev.reseat.app.files.TemporaryMountsFile;
 import dev.reseat.app.system.SystemClock;
 import dev.reseat.cli.CommandUser;
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.fakes.SampleCluster;
@@ -29,7 +31,9 @@ import dev.reseat.reload.journal.ReportFormat;
 import dev.reseat.reload.rehearsal.TemporaryMount;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.StepState;
+import dev.reseat.session.Connection;
 import dev.reseat.session.JournaledRuns;
+import dev.reseat.session.Session;
 import dev.reseat.ui.mounts.MountsModel;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Preferences;
@@ -44,17 +48,28 @@ import dev.reseat.vault.TestRead;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Tunnel;
+import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.FailedReloads;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.traits.Product;
+import dev.reseat.vault.traits.ServerTraits;
+import dev.reseat.vault.traits.ServerVersion;
+import dev.reseat.vault.traits.TraitsTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,13 +82,14 @@ import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Opens files that earlier versions have written, each in a folder named after its commit. Every later version must do so.
 /// The last runs in the journals were in flight when their process was killed. A folder `read` has what the release itself
-/// read from its files.
+/// read from its files. `edd6dc3c` writes settings, looks and connections byte for byte like `22f7d8b2`, so its folder has none.
 class StoredByReleasesTest {
     private static final ClusterIdentity CLUSTER = new ClusterIdentity("7f3a", "");
     private static final String CONTEXT = "arn:aws:eks:eu-central-1:000000000000:cluster/eu";
@@ -349,23 +365,25 @@ class StoredByReleasesTest {
                 .toString();
     }
 
-    /// The runs have read logs: one that verifies a restart, one that explains a failure in Kubernetes. The release itself has
-    /// ended the first of two killed runs.
-    @Test
-    void runsWithLogsReadAsTheyDid() throws IOException {
-        CommandUser user = new CommandUser(written("22f7d8b2").state());
+    /// The runs of `22f7d8b2` have read logs: one that verifies a restart, one that explains a failure in Kubernetes. Those of
+    /// `edd6dc3c` met real servers: rehearsals, good moves, failures with a second run, and a standby that lagged. Each release has
+    /// itself ended all killed runs but the last.
+    @ParameterizedTest
+    @CsvSource({"22f7d8b2, 7, " + KILLED, "edd6dc3c, 14, a409ead7"})
+    void runsReadAsTheyDid(String commit, int count, String killed) throws IOException {
+        CommandUser user = new CommandUser(written(commit).state());
         assertKept(
                 JSON.readTree(folder.resolve("read/history.json")),
                 user.json("history").ends(0).json(),
                 Set.of(),
                 "history");
         List<String> runs = Files.readAllLines(folder.resolve("read/runs.jsonl"));
-        assertEquals(7, runs.size());
+        assertEquals(count, runs.size());
         for (String line : runs) {
             JsonNode then = JSON.readTree(line);
             String id = then.at("/plan/id").asString();
             // The killed run ends now, by the rules of today.
-            Set<String> changed = id.startsWith(KILLED) ? Set.of("at", "time", "rules") : Set.of();
+            Set<String> changed = id.startsWith(killed) ? Set.of("at", "time", "rules") : Set.of();
             assertKept(then, user.json("history " + id).ends(0).json(), changed, id);
         }
     }
@@ -385,6 +403,133 @@ class StoredByReleasesTest {
         } else {
             assertEquals(then, now, where);
         }
+    }
+
+    /// On OpenBao, `billing/` couldn't initialize twice, and `zones/` is down on a standby. On Vault, `payroll/` couldn't initialize
+    /// twice and still responds, while a second run has cured `zones/`. Both clusters have all these paths, and a `node-1`.
+    @ParameterizedTest
+    @CsvSource({"openbao, 6", "vault, 1"})
+    void failuresThatStoodStillStand(String server, int count) throws IOException {
+        JsonNode status = status(server);
+        List<StoodFailure> then = StoodFailure.listedIn(status);
+        assertEquals(count, then.size());
+
+        List<FailedReload> now = failures(status, Duration.ZERO).standing();
+
+        assertEquals(Set.copyOf(then), StoodFailure.of(now));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"openbao", "vault"})
+    void failuresThatStoodAreNotesAfterALateUpgrade(String server) throws IOException {
+        JsonNode status = status(server);
+
+        FailedReloads now = failures(status, Duration.ofDays(365));
+
+        assertEquals(List.of(), now.standing());
+        assertEquals(Set.copyOf(StoodFailure.listedIn(status)), StoodFailure.of(now.old()));
+    }
+
+    private JsonNode status(String server) {
+        return JSON.readTree(
+                written("edd6dc3c").state().resolve("read/status-" + server + ".json"));
+    }
+
+    /// An entry of `failedReloads`.
+    private record StoodFailure(
+            String path, String node, String version, Instant time, String run, String why) {
+        static List<StoodFailure> listedIn(JsonNode status) {
+            return status.path("failedReloads")
+                    .valueStream()
+                    .map(f ->
+                            new StoodFailure(
+                                    f.path("path").asString(),
+                                    f.path("node").asString(),
+                                    f.path("version").asString(),
+                                    Instant.parse(f.path("time").asString()),
+                                    f.path("run").asString(),
+                                    f.path("why").asString()))
+                    .toList();
+        }
+
+        /// Leaves out neighbors, which the release didn't remember.
+        static Set<StoodFailure> of(List<FailedReload> failures) {
+            return failures.stream()
+                    .filter(f -> !f.ofNeighbor())
+                    .map(f ->
+                            new StoodFailure(
+                                    f.mount().path().value(),
+                                    f.node().name(),
+                                    f.tried().version(),
+                                    f.at(),
+                                    f.run(),
+                                    f.words()))
+                    .collect(toSet());
+        }
+    }
+
+    /// Opens a session on a cluster that is as the release last saw it: the nodes of its `status`, and the mounts in `seen`.
+    ///
+    /// @param later the time since then
+    private FailedReloads failures(JsonNode status, Duration later) throws IOException {
+        String address = status.at("/connection/address").asString();
+        JsonNode origin =
+                Files.readAllLines(folder.resolve("read/runs.jsonl")).stream()
+                        .map(line -> JSON.readTree(line).at("/plan/origin"))
+                        .filter(o -> o.path("address").asString().equals(address))
+                        .findFirst()
+                        .orElseThrow();
+        ClusterIdentity identity = new ClusterIdentity(origin.path("clusterId").asString(), "");
+        ServerTraits traits =
+                TraitsTable.of(
+                        Product.valueOf(origin.at("/traits/product").asString()),
+                        ServerVersion.of(origin.at("/traits/version/text").asString()));
+        List<Node> nodes =
+                status.path("nodes").valueStream().map(StoredByReleasesTest::node).toList();
+        ClusterSnapshot seen =
+                new SeenClusters(folder.resolve("seen"), Runnable::run)
+                        .before(
+                                identity,
+                                ClusterSnapshot.awaited(
+                                                traits, "", Namespace.ROOT, SampleCluster.READ)
+                                        .withNodes(Example.known(nodes)))
+                        .orElseThrow();
+        assertEquals(status.at("/counts/down").asInt(), Assessment.of(seen).down());
+        // At another address and without a name, only the ID can lead to the runs.
+        Connection connection =
+                new Connection(
+                        new FakeCluster(seen),
+                        "upgraded",
+                        Environment.STAGING,
+                        SampleCluster.ADDRESS,
+                        "",
+                        Set.of(),
+                        identity,
+                        "");
+        InstantSource clock = InstantSource.fixed(seen.begunAt().plus(later));
+        try (JournaledRuns runs = runs(folder.resolve("journal.db"))) {
+            FailedReloads failures =
+                    Session.open(connection, runs, clock, (_, _) -> Optional.empty())
+                            .failures(seen);
+            assertEquals("", failures.unreadNote());
+            return failures;
+        }
+    }
+
+    /// Gives the node a cluster address, which the release's runs lack.
+    private static Node node(JsonNode listed) {
+        String name = listed.path("name").asString();
+        NodeAddress address = new NodeAddress(listed.path("address").asString());
+        return new Node(
+                name,
+                address,
+                address,
+                NodeRole.valueOf(listed.path("role").asString()),
+                SealStatus.UNSEALED,
+                listed.path("version").asString(),
+                null,
+                null,
+                name + ":8201");
     }
 
     /// It was killed while a slow node still reloaded the first of two mounts. Its lock file is still there.
@@ -422,16 +567,20 @@ class StoredByReleasesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"4d26a57f", "5b9cc176"})
-    void whatARehearsalLeftBehindIsKnown(String commit) {
+    @CsvSource({
+        "4d26a57f, v0.9.1, v0.9.2, 127.0.0.1",
+        "5b9cc176, v0.9.1, v0.9.2, 127.0.0.1",
+        "edd6dc3c, v1.1.0, v1.1.0, 127.0.86.11"
+    })
+    void whatARehearsalLeftBehindIsKnown(String commit, String first, String tried, String host) {
         Directories folders = written(commit);
         TemporaryMount left =
                 new TemporaryMountsFile(folders.temporaryMountsFile(), troubles::add)
                         .all()
                         .getFirst();
-        assertEquals("v0.9.1", left.first());
-        assertEquals("v0.9.2", left.tried());
-        assertTrue(left.address().value().startsWith("http://127.0.0.1:"));
+        assertEquals(first, left.first());
+        assertEquals(tried, left.tried());
+        assertTrue(left.address().value().startsWith("http://" + host + ":"));
     }
 
     @ParameterizedTest

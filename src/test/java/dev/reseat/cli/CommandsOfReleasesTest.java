@@ -43,14 +43,18 @@ import tools.jackson.databind.JsonNode;
 class CommandsOfReleasesTest {
     private final Set<String> promises = new ConcurrentSkipListSet<>();
 
+    /// Plays the commands only once for all releases.
     @Test
-    void everyPromiseOfTheReleaseHolds(@TempDir Path folder) throws IOException {
-        List<String> broken =
-                new ArrayList<>(
-                        Files.readAllLines(
-                                Path.of("src/test/resources/stored/22f7d8b2/commands.txt")));
+    void everyPromiseOfEachReleaseHolds(@TempDir Path folder) throws IOException {
+        Set<String> kept = collect(folder);
 
-        broken.removeIf(collect(folder)::contains);
+        List<String> broken = new ArrayList<>();
+        for (String commit : List.of("22f7d8b2", "edd6dc3c")) {
+            Files.readAllLines(Path.of("src/test/resources/stored", commit, "commands.txt"))
+                    .stream()
+                    .filter(promise -> !kept.contains(promise))
+                    .forEach(promise -> broken.add(commit + ": " + promise));
+        }
 
         assertEquals(
                 "",
