@@ -1,13 +1,18 @@
 package dev.reseat.bench;
 
-import java.lang.management.ManagementFactory;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandleProxies;
+import java.lang.invoke.MethodHandles;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import javafx.application.Platform;
 import javafx.scene.Scene;
 
 /// How long the window's thread works, by its own clock: in turns that others ask it for, and in laying out a scene.
 final class Turns implements Executor {
+    private static final LongSupplier CPU_TIME = cpuTime();
+
     private final AtomicLong turns = new AtomicLong();
     private final AtomicLong layouts = new AtomicLong();
     private final AtomicLong pulses = new AtomicLong();
@@ -20,7 +25,22 @@ final class Turns implements Executor {
 
     /// What this thread has worked so far, in nanoseconds; other programs do not count.
     static long cpu() {
-        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+        return CPU_TIME.getAsLong();
+    }
+
+    /// Uses reflection, because Reseat's module doesn't require `java.management`. Eclipse's compiler would reject an import.
+    private static LongSupplier cpuTime() {
+        try {
+            Class<?> factory = Class.forName("java.lang.management.ManagementFactory");
+            Class<?> threads = Class.forName("java.lang.management.ThreadMXBean");
+            MethodHandle time =
+                    MethodHandles.publicLookup()
+                            .unreflect(threads.getMethod("getCurrentThreadCpuTime"))
+                            .bindTo(factory.getMethod("getThreadMXBean").invoke(null));
+            return MethodHandleProxies.asInterfaceInstance(LongSupplier.class, time);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("the benchmarks need java.management", e);
+        }
     }
 
     /// Runs work of the window's thread, on that thread.
