@@ -547,6 +547,16 @@
                         <groupId>com.diffplug.spotless</groupId>
                         <artifactId>spotless-maven-plugin</artifactId>
                         <version>${spotless.plugin.version}</version>
+                        <executions>
+                            <!-- the first phase that mvn test doesn't reach; the long tests come later -->
+                            <execution>
+                                <id>format</id>
+                                <phase>prepare-package</phase>
+                                <goals>
+                                    <goal>check</goal>
+                                </goals>
+                            </execution>
+                        </executions>
                         <configuration>
                             <java>
                                 <googleJavaFormat>
