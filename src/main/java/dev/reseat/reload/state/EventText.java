@@ -214,12 +214,14 @@ public final class EventText {
     }
 
     private static String tried(ReloadEvent.Tried e, ReloadPlan plan) {
-        return plan.nodes().get(e.node()).name()
-                + switch (e.result()) {
+        // Eclipse's compiler writes invalid bytecode if this variable is inlined
+        String result =
+                switch (e.result()) {
                     case Probe.Serves _, Probe.CannotSave _ -> " starts it";
                     case Probe.Down d -> " can’t start it: " + d.words();
                     case Probe.CannotTell c -> " wasn’t tried: " + c.why();
                 };
+        return plan.nodes().get(e.node()).name() + result;
     }
 
     private static String probe(ReloadEvent.Probed e) {

@@ -49,7 +49,8 @@ final class RunRecord {
                 view.run().plan().rehearses() ? view.events().all() : List.<ReloadEvent>of()) {
             if (event instanceof ReloadEvent.Tried tried) {
                 String name = view.run().nodes().get(tried.node()).name();
-                nodes.add(
+                // Eclipse's compiler writes invalid bytecode if this variable is inlined
+                Fact fact =
                         switch (tried.result()) {
                             case Probe.Serves _, Probe.CannotSave _ ->
                                     trial(name, Tone.SUCCESS, "run.trial.starts", "");
@@ -57,7 +58,8 @@ final class RunRecord {
                                     trial(name, Tone.DANGER, "run.trial.fails", d.words());
                             case Probe.CannotTell c ->
                                     trial(name, Tone.UNKNOWN, "run.notChecked", c.why());
-                        });
+                        };
+                nodes.add(fact);
             }
         }
         return card.with(nodes);
