@@ -84,7 +84,7 @@ final class StandbyFiles {
         return Stream.concat(listed, snapshot.unlisted().stream().map(Raft.Server::id)).toList();
     }
 
-    /// The standbys as a sentence or a command names them.
+    /// The standbys as a sentence names them.
     private List<String> named() {
         return snapshot.nodes() instanceof Part.Partial<?> ? List.of("Every other node") : standbys;
     }
@@ -125,7 +125,7 @@ final class StandbyFiles {
                             Code.NEEDS_FILE,
                             standbys,
                             text + inPods(plan, p),
-                            command(plan, p, named())));
+                            command(plan, p, standbys)));
         }
     }
 
@@ -293,7 +293,7 @@ final class StandbyFiles {
 
     private String commands(ReloadPlan plan, Set<Plugin> programs) {
         return programs.stream()
-                .map(p -> command(plan, p, named()))
+                .map(p -> command(plan, p, standbys))
                 .filter(command -> !command.isEmpty())
                 .collect(Collectors.joining("\n"));
     }
@@ -308,6 +308,8 @@ final class StandbyFiles {
 
     /// Copies to another name first, because a server may start the file meanwhile. Words in capitals are left to the user: no API
     /// tells them.
+    ///
+    /// @param nodes empty if they aren't known
     private String command(ReloadPlan plan, Plugin row, List<String> nodes) {
         if (fromImage(row)) {
             return "";
@@ -334,6 +336,6 @@ final class StandbyFiles {
           ssh "$host" 'cd PLUGIN_DIRECTORY && %3$smv %2$s.new %2$s'
         done\
         """
-                .formatted(hosts, file, check);
+                .formatted(nodes.isEmpty() ? "SSH_HOSTS_OF_THE_STANDBYS" : hosts, file, check);
     }
 }

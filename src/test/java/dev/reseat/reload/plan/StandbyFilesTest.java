@@ -75,6 +75,9 @@ class StandbyFilesTest {
                 Check.Level.NOTE,
                 Code.NEEDS_FILE,
                 "Every other node needs docs v2.0.0 too");
+        assertTrue(
+                CheckedPlans.local(one).checks().stream()
+                        .anyMatch(c -> c.command().contains("in SSH_HOSTS_OF_THE_STANDBYS; do")));
     }
 
     /// Name and sum come from the server, and the user pastes the command into a shell.
