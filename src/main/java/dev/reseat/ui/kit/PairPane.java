@@ -112,7 +112,8 @@ public final class PairPane extends WrappingPane {
         double inner = inner(getWidth());
         if (fits(inner)) {
             double width = columns ? inner - column() - GAP : snapSizeX(right.prefWidth(-1));
-            double end = columns ? snapSizeX(left.prefWidth(-1)) : inner - width;
+            // leaves room for a focus ring
+            double end = columns ? snapSizeX(left.prefWidth(-1)) : inner - width - GAP / 2;
             double height = left.prefHeight(-1);
             // a button is higher than the text beside it
             double below = Math.max(0, right.prefHeight(-1) - height) / 2;

@@ -201,6 +201,19 @@ class CardTest {
 
     @Test
     @Tag("layout")
+    void theFocusRingOfAButtonHasRoomBeforeTheTextBesideIt() {
+        Button details = new Button("Details");
+        Label summary = new Label("2 checks passed");
+        PairPane pair = new PairPane(details, summary);
+        new Scene(pair, 320, 40);
+        pair.applyCss();
+        pair.layout();
+        double ring = 3;
+        assertTrue(details.getLayoutX() + details.getWidth() + ring < summary.getLayoutX());
+    }
+
+    @Test
+    @Tag("layout")
     void aLongValueTakesMoreLinesAndAStateIsNotCopied() {
         String sha = "25e5".repeat(16);
         Action node = Action.link("open-bao-3", "bao-3", () -> done.add("bao-3"));
