@@ -184,7 +184,7 @@ public final class PluginErrorGuide {
                     // seen on OpenBao 2.6.2 and 2.7.2
                     new Known(
                                     "(checksum: open|lstat) \\S+ no such file",
-                                    "The program is missing on that node, or the folder in which it belongs.",
+                                    "That node didn’t find the program or its folder.",
                                     "Copy it there, so that {path} exists.{pods}")
                             .is(Fault.LACKS_PROGRAM),
                     // errno(3)

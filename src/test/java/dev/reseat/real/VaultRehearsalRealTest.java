@@ -77,7 +77,7 @@ class VaultRehearsalRealTest {
             Check check = rehearse(cluster, WouldFail.class);
 
             assertTrue(check.fails());
-            assertTrue(check.text().contains("The program is missing"), check::text);
+            assertTrue(check.text().contains("didn’t find the program"), check::text);
         } finally {
             NEW.installInto(cluster.active().pluginDirectory());
         }

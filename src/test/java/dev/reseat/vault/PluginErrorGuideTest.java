@@ -23,7 +23,7 @@ class PluginErrorGuideTest {
                     invalid backend version: 2 errors occurred: * checksums did not match | isn’t the one that is registered
                     fork/exec /opt/plugins/corp: permission denied | may not read or execute
                     fork/exec /opt/plugins/corp: no such file or directory | C library
-                    error verifying checksum: open /opt/plugins/corp: no such file or directory | is missing on that node
+                    error verifying checksum: open /opt/plugins/corp: no such file or directory | didn’t find the program
                     error while validating the command path: lstat /opt/plugins: no such file or directory | the folder in which
                     error verifying checksum: open /opt/plugins/corp: permission denied | may not read
                     error verifying checksum: open /opt/plugins/corp: too many open files | open no more files
