@@ -42,7 +42,7 @@ public final class ConnectionsFile {
                 stored,
                 unread.isEmpty()
                         ? ""
-                        : "Without %s, Reseat can’t tell whether you marked this cluster as production or read-only. Repair or remove the file, and start Reseat again."
+                        : "Reseat can’t read %s, so it can’t tell whether you marked this cluster as production or read-only. Repair or remove the file, and start Reseat again."
                                 .formatted(path));
     }
 
