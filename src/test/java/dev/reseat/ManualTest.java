@@ -182,7 +182,7 @@ class ManualTest {
         assertRow(page, "Standbys run plugins", columns, t -> t.othersRunPlugins() ? "yes" : "no");
         assertRow(
                 page,
-                "Nodes *one at a time*",
+                "Scope *Node by node*",
                 columns,
                 t -> !t.othersRunPlugins() ? "not needed" : t.offersNodeByNode() ? "yes" : "no");
         assertRow(
