@@ -243,7 +243,7 @@ public final class Tour {
         for (Screen place : List.of(Screen.BOARD, Screen.PLUGINS, Screen.NODES, Screen.MOUNTS)) {
             draw(stage -> {
                 out.accept("Looking at " + place.id());
-                stage.press("shell-go-" + place.id());
+                stage.press("window-go-" + place.id());
                 stage.picture(place.id());
             });
         }
@@ -349,7 +349,7 @@ public final class Tour {
         ReloadRun run = awaitVerdict();
         draw(stage -> {
             stage.pictureWithPanel("verdict");
-            stage.press("shell-go-board");
+            stage.press("window-go-board");
             stage.widePicture("board-verdict");
         });
         CellsFile.of(run).write(cells());
@@ -388,7 +388,7 @@ public final class Tour {
                 "something is verified or the run has ended",
                 state -> state.run().map(RunView::run).filter(Tour::hasResults).isPresent());
         stage.widePicture("board-progress");
-        stage.press("shell-go-evidence");
+        stage.press("window-go-evidence");
         stage.widePicture("progress");
     }
 
@@ -416,7 +416,7 @@ public final class Tour {
         ReloadPlan failing = choose(needingReload());
         stage.pictureWithPanel("repair-begins");
         override(failing);
-        stage.press("shell-go-board");
+        stage.press("window-go-board");
         stage.pictureWithPanel("repair-verdict");
         stage.press("reload-next-go-back");
         ReloadPlan back = awaitPlan();

@@ -97,7 +97,7 @@ public final class TourStage extends ModelThread {
             take(name, 1280, 800);
             run(() -> resize(900, 640));
             twoFrames();
-            press("shell-panel");
+            press("window-panel");
             take(name, 900, 640);
         });
     }

@@ -121,7 +121,7 @@ final class MarkedSession {
         stage.run(app.model()::refresh);
         awaitSnapshot();
         for (String screen : List.of("board", "plugins", "nodes", "mounts")) {
-            stage.press("shell-go-" + screen);
+            stage.press("window-go-" + screen);
         }
         stage.run(() ->
                 app.model()
@@ -177,7 +177,7 @@ final class MarkedSession {
         stage.press("reload-confirm-unseen");
         stage.press("reload-confirm-send");
         stage.await("the verdict is said", () -> run() != null);
-        stage.press("shell-go-evidence");
+        stage.press("window-go-evidence");
         stage.run(() -> {
             RunView shown = run();
             if (shown != null) {

@@ -82,10 +82,10 @@ class RevokedAtTheEndTest {
         });
         until(() -> program.model().connectionProperty().get().isPresent());
         Toolkit.run(() -> {
-            MenuButton menu = (MenuButton) stage.getScene().lookup("#shell-connection");
+            MenuButton menu = (MenuButton) stage.getScene().lookup("#window-connection");
             menu.getOnShowing().handle(new Event(MenuButton.ON_SHOWING));
             menu.getItems().stream()
-                    .filter(i -> "shell-revoke".equals(i.getId()))
+                    .filter(i -> "window-revoke".equals(i.getId()))
                     .findFirst()
                     .ifPresent(MenuItem::fire);
             OpenProgram.close(stage);
@@ -112,7 +112,7 @@ class RevokedAtTheEndTest {
             answer.countDown();
             until(() ->
                     !Window.getWindows().isEmpty()
-                            && stage().getScene().lookup("#shell-asked") != null);
+                            && stage().getScene().lookup("#window-asked") != null);
             program.end();
         }
     }

@@ -161,7 +161,7 @@ class SeveralWindowsTest {
     }
 
     private static boolean says(Stage stage) {
-        return stage.getScene().lookup("#shell-asked") != null;
+        return stage.getScene().lookup("#window-asked") != null;
     }
 
     private void open(String link) {

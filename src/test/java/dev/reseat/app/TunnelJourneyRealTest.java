@@ -140,7 +140,7 @@ class TunnelJourneyRealTest {
             person.click("#connect-environment-staging");
             person.enter(raft.rootToken());
             person.click("#connect-trust");
-            person.click("#shell-addresses-use");
+            person.click("#window-addresses-use");
             // The reload's own ssh has to ask, while the window is connected.
             bastion.useKeyWith("open sesame");
             person.send("#reload-confirm-bastion");

@@ -63,7 +63,7 @@ class SmallWindowTest {
         for (Screen place : List.of(Screen.BOARD, Screen.MOUNTS, Screen.PLUGINS, Screen.NODES)) {
             shown.go(place);
             if (!shown.shows("#reload-review")) {
-                new Hands().click(shown.node("#shell-panel"));
+                new Hands().click(shown.node("#window-panel"));
             }
             shown.node("#reload-review");
             Eyes.frame();

@@ -12,7 +12,7 @@ public final class LivePill extends Button {
     private boolean narrow;
 
     public LivePill(Runnable toggle) {
-        setId("shell-live");
+        setId("window-live");
         setGraphic(lamp);
         setMinWidth(USE_PREF_SIZE);
         setOnAction(_ -> toggle.run());

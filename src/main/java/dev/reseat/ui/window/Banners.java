@@ -41,11 +41,11 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /// The messages above the screens, the most serious first. A closed message stays hidden until its text changes.
 final class Banners {
-    static final String ANSWER = "shell-asked";
+    static final String ANSWER = "window-asked";
     private static final String LEFT = "run-left";
-    private static final String QUESTION = "shell-addresses";
-    private static final String SEND = "shell-addresses-use";
-    private static final String LOCAL = "shell-elsewhere-local";
+    private static final String QUESTION = "window-addresses";
+    private static final String SEND = "window-addresses-use";
+    private static final String LOCAL = "window-elsewhere-local";
     private static final String STOP = "run-left-stop";
 
     private final WindowModel model;
@@ -137,12 +137,12 @@ final class Banners {
         DetailsTarget first = new DetailsTarget.OfNode(nodes.getFirst().apiAddress());
         Action show =
                 Action.plain(
-                        "shell-routes-open",
+                        "window-routes-open",
                         Messages.text("shell.routes.open"),
                         () -> model.detailsHistory().open(first));
-        return Card.banner("shell-routes", Tone.NEUTRAL, title)
+        return Card.banner("window-routes", Tone.NEUTRAL, title)
                 .with(TextLine.plain(Messages.text("shell.routes.about", nodes.size())))
-                .with(show, Action.close("shell-routes-close", this::dismissRoutes));
+                .with(show, Action.close("window-routes-close", this::dismissRoutes));
     }
 
     private void dismissRoutes() {
@@ -197,7 +197,7 @@ final class Banners {
     }
 
     private Card answer(Notice notice) {
-        return card(ANSWER, notice).with(Action.close("shell-asked-close", asked::dismiss));
+        return card(ANSWER, notice).with(Action.close("window-asked-close", asked::dismiss));
     }
 
     private Card closable(Notice notice) {
@@ -276,11 +276,11 @@ final class Banners {
     }
 
     private Card token() {
-        return Card.banner("shell-token", Tone.DANGER, Messages.text("shell.token.ended"))
+        return Card.banner("window-token", Tone.DANGER, Messages.text("shell.token.ended"))
                 .with(TextLine.plain(Messages.text("shell.token.ended.about")))
                 .with(
                         Action.recommended(
-                                "shell-sign-in-again",
+                                "window-sign-in-again",
                                 Messages.text("shell.token.again"),
                                 model.signInAgain()::run));
     }
@@ -288,13 +288,13 @@ final class Banners {
     private Card elsewhere(NodeAddress place) {
         NodeAddresses addresses = model.addresses();
         return Card.banner(
-                        "shell-elsewhere",
+                        "window-elsewhere",
                         Tone.ATTENTION,
                         Messages.text("shell.elsewhere", place.value()))
                 .with(
                         Action.plain(
                                 LOCAL, Messages.text("shell.elsewhere.local"), addresses::local),
-                        Action.close("shell-elsewhere-close", addresses::keepProduction));
+                        Action.close("window-elsewhere-close", addresses::keepProduction));
     }
 
     private Card question(List<NodeAddress> open) {
@@ -313,7 +313,7 @@ final class Banners {
                                 Messages.text("shell.addresses.use"),
                                 () -> addresses.accept(open)),
                         Action.plain(
-                                "shell-addresses-later",
+                                "window-addresses-later",
                                 Messages.text("shell.addresses.later"),
                                 addresses::postpone));
     }

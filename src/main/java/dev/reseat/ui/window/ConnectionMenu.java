@@ -25,7 +25,7 @@ final class ConnectionMenu extends MenuButton {
         this.model = model;
         this.signOut = model.signOut();
         this.cliToken = new CliToken(model);
-        setId("shell-connection");
+        setId("window-connection");
         getStyleClass().add("chip");
         getItems().setAll(items());
         setOnShowing(_ -> getItems().setAll(items()));
@@ -33,26 +33,26 @@ final class ConnectionMenu extends MenuButton {
 
     private List<MenuItem> items() {
         List<MenuItem> items = new ArrayList<>();
-        items.add(item("shell-menu-refresh", "shell.refresh", "F5", model::refresh));
-        items.add(item("shell-disconnect", "shell.disconnect", "Shortcut+L", model::disconnect));
+        items.add(item("window-menu-refresh", "shell.refresh", "F5", model::refresh));
+        items.add(item("window-disconnect", "shell.disconnect", "Shortcut+L", model::disconnect));
         signOut.offer()
-                .map(text -> PanelWidgets.menuItem("shell-revoke", text, signOut::run))
+                .map(text -> PanelWidgets.menuItem("window-revoke", text, signOut::run))
                 .ifPresent(items::add);
         cliToken.offer()
-                .map(text -> PanelWidgets.menuItem("shell-share-token", text, cliToken::run))
+                .map(text -> PanelWidgets.menuItem("window-share-token", text, cliToken::run))
                 .ifPresent(items::add);
         items.add(
                 item(
-                        "shell-window-new",
+                        "window-window-new",
                         "shell.window.new",
                         "Shortcut+Shift+N",
                         () -> model.services().windows().open(Optional.empty())));
         items.add(
                 PanelWidgets.menuItem(
-                        "shell-copy", Messages.text("copy.open"), () -> model.copies().open()));
+                        "window-copy", Messages.text("copy.open"), () -> model.copies().open()));
         items.add(
                 PanelWidgets.menuItem(
-                        "shell-manual",
+                        "window-manual",
                         Messages.text("manual.open"),
                         () -> OpenLink.askManual(this)));
         List<SavedConnection> saved = model.services().connections().all();

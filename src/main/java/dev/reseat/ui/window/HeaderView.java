@@ -70,9 +70,9 @@ final class HeaderView extends HBox {
                 .forEach(words -> words.textProperty().subscribe(this::requestLayout));
         this.live = new LivePill(() -> model.live().togglePause());
         getStyleClass().add("header");
-        place.setId("shell-place");
+        place.setId("window-place");
         place.setMinWidth(USE_PREF_SIZE);
-        namespace.setId("shell-namespace");
+        namespace.setId("window-namespace");
         namespace.setMnemonicParsing(false);
         namespace.getStyleClass().setAll("namespace", "code");
         namespace.setOnAction(_ -> popovers.namespaces.open());
@@ -82,7 +82,7 @@ final class HeaderView extends HBox {
         nodes.setMinWidth(USE_PREF_SIZE);
         lamps.getStyleClass().add("lamps");
         lamps.setMinWidth(USE_PREF_SIZE);
-        down.setId("shell-down");
+        down.setId("window-down");
         down.getStyleClass().setAll("badge", "pill", Tone.DANGER.styleClass());
         PanelWidgets.explain(down, Messages.text("shell.due.show"));
         down.setOnAction(_ -> model.showOnBoard(MountFilter.DOWN));
@@ -177,7 +177,7 @@ final class HeaderView extends HBox {
         searchLine.getChildren().setAll(prompt, PanelWidgets.space(), key);
         searchLine.setAlignment(javafx.geometry.Pos.CENTER_LEFT);
         searchLine.prefWidthProperty().bind(search.widthProperty().subtract(20));
-        search.setId("shell-search");
+        search.setId("window-search");
         search.setAccessibleText(Messages.text("palette.prompt"));
         PanelWidgets.explain(search, Messages.text("shell.search"));
         search.setOnAction(_ -> open.run());
@@ -188,7 +188,7 @@ final class HeaderView extends HBox {
     private Button refresh() {
         Button button =
                 PanelWidgets.iconButton(
-                        "shell-refresh",
+                        "window-refresh",
                         Icon.RELOAD.node(),
                         Messages.text("shell.refresh"),
                         Messages.text("shell.refresh.key"));

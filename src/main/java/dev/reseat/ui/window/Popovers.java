@@ -38,7 +38,7 @@ final class Popovers {
     /// Creates the switch for the mounts of child namespaces, which table and board then show too.
     private CheckBox allNamespaces() {
         CheckBox all = new CheckBox(Messages.text("namespaces.all"));
-        all.setId("shell-all-namespaces");
+        all.setId("window-all-namespaces");
         PanelWidgets.explain(all, Messages.text("namespaces.all.why"));
         model.navigation().all().shownProperty().subscribe(all::setSelected);
         all.setOnAction(_ -> {

@@ -45,7 +45,7 @@ public final class SidePanel extends StackPane {
     private final Label words = new Label();
     private final Button button =
             PanelWidgets.iconButton(
-                    "shell-panel",
+                    "window-panel",
                     new HBox(6, Icon.PANEL.node(), words),
                     Messages.text("shell.panel"),
                     Messages.text("shell.panel.key"));

@@ -15,7 +15,7 @@ final class Sidebar extends VBox {
         getStyleClass().add("rail");
         for (Screen place : Screen.values()) {
             ToggleButton button = new ToggleButton(place.label(), place.icon().node(20));
-            button.setId("shell-go-" + place.id());
+            button.setId("window-go-" + place.id());
             button.getStyleClass().setAll("rail-button");
             button.setOnAction(_ -> {
                 model.go(place);
@@ -32,7 +32,7 @@ final class Sidebar extends VBox {
     /// Marks the Results button with a dot while a reload is running, and tells screen readers.
     private static void follow(ToggleButton results, ReloadModel reload) {
         Circle lamp = new Circle(4);
-        lamp.setId("shell-run-lamp");
+        lamp.setId("window-run-lamp");
         lamp.getStyleClass().addAll("lamp", Tone.ACCENT.styleClass());
         lamp.setTranslateX(6);
         lamp.setTranslateY(-2);

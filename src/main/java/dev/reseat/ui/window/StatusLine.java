@@ -22,18 +22,18 @@ final class StatusLine extends HBox {
         getStyleClass().add("status-line");
         HeaderAndStatus texts = model.texts();
         // a narrow window truncates the texts
-        Label trouble = label("shell-trouble", texts.liveProperty().map(LiveText::line));
+        Label trouble = label("window-trouble", texts.liveProperty().map(LiveText::line));
         trouble.getStyleClass().add("tone-attention");
         trouble.textProperty().subscribe(t -> PanelWidgets.explain(trouble, t));
-        Label waiting = label("shell-waiting", waiting(model));
+        Label waiting = label("window-waiting", waiting(model));
         // the counts give way to messages
         ObservableValue<String> messages =
                 Bindings.concat(trouble.textProperty(), waiting.textProperty());
-        Label snapshot = label("shell-snapshot", messages.flatMap(m -> snapshotText(texts, m)));
+        Label snapshot = label("window-snapshot", messages.flatMap(m -> snapshotText(texts, m)));
         snapshot.textProperty().subscribe(t -> PanelWidgets.explain(snapshot, t));
         Button due =
                 link(
-                        "shell-due",
+                        "window-due",
                         texts.statusProperty().map(StatusFacts::trouble),
                         "shell.due.show",
                         () -> model.showOnBoard(texts.statusProperty().get().mounts()));
@@ -45,7 +45,7 @@ final class StatusLine extends HBox {
                 .setAll(
                         snapshot,
                         link(
-                                "shell-changes",
+                                "window-changes",
                                 model.changes().summaryProperty(),
                                 "changes.show",
                                 openChanges),
@@ -97,7 +97,7 @@ final class StatusLine extends HBox {
     }
 
     private static Button keysButton(Runnable open) {
-        Button button = PanelWidgets.button("shell-keys", "?", open);
+        Button button = PanelWidgets.button("window-keys", "?", open);
         button.getStyleClass().setAll("key", "key-button");
         PanelWidgets.explain(button, Messages.text("shell.keys"));
         button.setAccessibleText(Messages.text("shell.keys"));
@@ -107,7 +107,7 @@ final class StatusLine extends HBox {
 
     private static Button themeButton(WindowModel model) {
         Button button = new Button();
-        button.setId("shell-theme");
+        button.setId("window-theme");
         button.getStyleClass().add("icon-button");
         button.setOnAction(_ -> model.themeProperty().set(model.themeProperty().get().next()));
         model.themeProperty()

@@ -139,12 +139,12 @@ class BannersTest {
             window.cluster.name(NODE);
             window.model.refresh();
             Node bar = window.laidOut().lookup(".banners");
-            assertFalse(bar.lookup("#shell-addresses-use").isMouseTransparent());
+            assertFalse(bar.lookup("#window-addresses-use").isMouseTransparent());
             point(bar, 800);
 
             window.cluster.name(NODE, new NodeAddress("https://bao-8.eu.example.com:8200"));
             window.model.refresh();
-            Node send = window.laidOut().lookup("#shell-addresses-use");
+            Node send = window.laidOut().lookup("#window-addresses-use");
             assertTrue(send.isMouseTransparent(), "another question");
             point(bar, 803);
             assertTrue(send.isMouseTransparent());
@@ -161,9 +161,9 @@ class BannersTest {
             assertTrue(shown(window).getFirst().startsWith("Send your token"));
             point(window.laidOut().lookup(".banners"), 800);
 
-            window.press("#shell-addresses-use");
+            window.press("#window-addresses-use");
 
-            assertTrue(window.laidOut().lookup("#shell-elsewhere-local").isMouseTransparent());
+            assertTrue(window.laidOut().lookup("#window-elsewhere-local").isMouseTransparent());
         });
     }
 
@@ -184,7 +184,7 @@ class BannersTest {
                     List.of("Your token has expired or was revoked. Your selection is kept."),
                     shown(window));
 
-            window.press("#shell-sign-in-again");
+            window.press("#window-sign-in-again");
             assertEquals(List.of(), shown(window), "the Connect screen says it");
         });
     }
@@ -196,7 +196,7 @@ class BannersTest {
             ExternalRequest asked = new ExternalRequest(window.model);
             Banners banners = new Banners(window.model, asked, _ -> {});
             asked.link("reseat:garbage");
-            assertEquals("shell-asked", banners.cardsProperty().get().getFirst().id());
+            assertEquals("window-asked", banners.cardsProperty().get().getFirst().id());
         });
     }
 

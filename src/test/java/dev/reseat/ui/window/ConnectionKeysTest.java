@@ -119,7 +119,7 @@ class ConnectionKeysTest {
     void theNumberOfADeletedConnectionDoesNothing() {
         window.act(() -> window.model.connect().signIn());
         save(1);
-        window.act(() -> ((MenuButton) window.node("#shell-connection")).show());
+        window.act(() -> ((MenuButton) window.node("#window-connection")).show());
         window.type(KeyCode.ESCAPE);
         window.act(() -> saved().delete(saved().all().getLast()));
         window.type(KeyCode.DIGIT2, QuickRobot.SHORTCUT);

@@ -100,7 +100,7 @@ class ContextPicturesTest {
             SampleWindow window = connected();
             window.shown(1280, 800);
             window.laidOut();
-            Node namespace = window.laidOut().lookup("#shell-namespace");
+            Node namespace = window.laidOut().lookup("#window-namespace");
             assertEquals(namespace.prefWidth(-1), namespace.getLayoutBounds().getWidth(), 1);
         });
     }

@@ -86,7 +86,7 @@ class HeaderRoomTest {
     void whatIsDownStaysVisible(int width, int percent) {
         Toolkit.run(() -> {
             HeaderView header = header(TroubledCluster.snapshot(), width, percent);
-            Button down = (Button) header.lookup("#shell-down");
+            Button down = (Button) header.lookup("#window-down");
             assertTrue(down.isVisible());
             assertEquals("1 mount is down", ((Text) down.lookup(".text")).getText());
         });
@@ -130,7 +130,7 @@ class HeaderRoomTest {
             model.selection().set(List.of(MountPath.auth("corp")));
             drawn(scene);
             assertTrue(says(header, "Reload 1 mount…"));
-            Node button = header.lookup("#shell-panel");
+            Node button = header.lookup("#window-panel");
             assertEquals("Reload 1 mount…", button.getAccessibleText());
             assertTrue(button.getStyleClass().contains("primary"));
             model.selection().set(List.of(MountPath.secret("sys")));

@@ -129,7 +129,7 @@ class JourneyTest {
         WindowModel model = openSignedIn();
         TableView<?> table = robot.lookup("#mounts-table").queryAs(TableView.class);
         robot.interact(() -> table.getSelectionModel().clearAndSelect(2));
-        Node elsewhere = robot.lookup("#shell-snapshot").query();
+        Node elsewhere = robot.lookup("#window-snapshot").query();
         robot.interact(() -> {
             elsewhere.setFocusTraversable(true);
             elsewhere.requestFocus();
@@ -142,7 +142,7 @@ class JourneyTest {
     @Test
     void choosingAPluginChoosesItsMountsAndTheMountsScreenShowsIt() {
         WindowModel model = openSignedIn();
-        robot.clickOn("#shell-go-plugins");
+        robot.clickOn("#window-go-plugins");
         robot.write("/");
         robot.write("acme");
         until(() -> rows("#plugins-table") == 2);

@@ -139,10 +139,10 @@ class KeyboardAfterTest {
 
     @Test
     void whoReadsAgainByKeyStaysAtTheButton() throws Exception {
-        KeyboardWindow window = window().at("#shell-refresh");
+        KeyboardWindow window = window().at("#window-refresh");
         window.type(KeyCode.SPACE);
         assertEquals(2, window.cluster.readings());
-        assertEquals("#shell-refresh", window.keyboard());
+        assertEquals("#window-refresh", window.keyboard());
     }
 
     @Test

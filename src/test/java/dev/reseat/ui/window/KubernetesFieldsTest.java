@@ -110,8 +110,8 @@ class KubernetesFieldsTest {
         robot.clickOn("#connect-sign-in");
         until(() -> model.connectionProperty().get().isPresent());
 
-        until(() -> Shown.look("#shell-routes-open").isPresent());
-        robot.clickOn("#shell-routes-open");
+        until(() -> Shown.look("#window-routes-open").isPresent());
+        robot.clickOn("#window-routes-open");
         until(() -> Shown.look("#details-route-tunnel").isPresent());
         robot.clickOn("#details-route-tunnel");
 

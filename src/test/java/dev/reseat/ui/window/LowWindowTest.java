@@ -31,7 +31,7 @@ class LowWindowTest {
             SampleWindow w = SampleWindow.connected();
             w.shown(width, height);
             for (Screen screen : Screen.values()) {
-                assertUsable(w.go(screen), "#shell-go-evidence");
+                assertUsable(w.go(screen), "#window-go-evidence");
             }
             popovers(w);
             dialogs(w);

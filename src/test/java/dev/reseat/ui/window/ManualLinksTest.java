@@ -53,9 +53,9 @@ class ManualLinksTest {
             typeF1(window);
             assertEquals(0, opened.get(), "F1 shows the shortcuts");
             window.press("#shortcuts-manual");
-            MenuButton menu = (MenuButton) window.laidOut().lookup("#shell-connection");
+            MenuButton menu = (MenuButton) window.laidOut().lookup("#window-connection");
             menu.getItems().stream()
-                    .filter(item -> "shell-manual".equals(item.getId()))
+                    .filter(item -> "window-manual".equals(item.getId()))
                     .forEach(item -> item.getOnAction().handle(null));
         });
         assertEquals(2, opened.get());

@@ -70,7 +70,7 @@ class NodeAddressesTest {
         assertEquals(List.of(ONE, TWO), model.addresses().askedProperty().get());
         int readings = cluster.readings();
 
-        choose(model, "shell-addresses-use");
+        choose(model, "window-addresses-use");
 
         assertEquals(Set.of(), cluster.unaccepted());
         assertEquals(readings + 1, cluster.readings());
@@ -97,7 +97,7 @@ class NodeAddressesTest {
     void notNowHoldsForTheseAddressesUntilTheUserAsksForThem() {
         FakeCluster cluster = naming(ONE);
         WindowModel model = connected(cluster, "https://bao.example.com");
-        choose(model, "shell-addresses-later");
+        choose(model, "window-addresses-later");
         model.refresh();
         assertEquals(List.of(), model.addresses().askedProperty().get());
 
@@ -134,7 +134,7 @@ class NodeAddressesTest {
     @Test
     void theUserMaySayThatItIsLocalOnceForAll() {
         WindowModel model = connected(naming(ONE), TUNNEL);
-        choose(model, "shell-elsewhere-local");
+        choose(model, "window-elsewhere-local");
         model.refresh();
         assertEquals(Environment.LOCAL, environment(model));
         assertEquals(Environment.LOCAL, header(model).environment());

@@ -261,7 +261,7 @@ class PicturesTest {
             stage.show();
             window.parts.window().shown();
             for (String id :
-                    List.of("mounts-views", "mounts-columns", "shell-connection", "board-view")) {
+                    List.of("mounts-views", "mounts-columns", "window-connection", "board-view")) {
                 if (id.startsWith("board")) {
                     window.go(Screen.BOARD);
                 }

@@ -65,7 +65,7 @@ class ReloadJourneyTest {
     @Test
     void withTheKeyboardAloneAChoiceBecomesAVerdict() {
         open(Environment.LOCAL);
-        assertFalse(robot.shows("#shell-run-lamp"));
+        assertFalse(robot.shows("#window-run-lamp"));
         robot.push(KeyCode.F6);
         until(() -> robot.focused("#reload-review"));
         robot.push(KeyCode.SPACE);
@@ -73,17 +73,17 @@ class ReloadJourneyTest {
         robot.push(KeyCode.SPACE);
         until(() -> robot.shows("#reload-evidence-table"));
         assertFalse(robot.shows("#reload-confirm"));
-        assertTrue(robot.shows("#shell-run-lamp"));
+        assertTrue(robot.shows("#window-run-lamp"));
         assertEquals(
                 "Results, a reload is running",
-                robot.lookup("#shell-go-evidence").query().getAccessibleText());
+                robot.lookup("#window-go-evidence").query().getAccessibleText());
         runs.verified();
         until(() -> robot.text("#reload-verdict-title").equals("2 of 2 mounts done"));
         assertTrue(robot.shows("#reload-progress"));
         runs.closed();
         until(() -> robot.text("#reload-badge").equals("verified"));
         assertTrue(robot.shows("#reload-progress"), "the nodes stay");
-        assertFalse(robot.shows("#shell-run-lamp"));
+        assertFalse(robot.shows("#window-run-lamp"));
         until(() ->
                 robot.lookup("#reload-events .list-cell").queryAll().stream()
                         .anyMatch(c ->

@@ -74,7 +74,7 @@ class RoutePicturesTest {
                 picture(
                         "route-details",
                         RoutePicturesTest::window,
-                        w -> w.press("#shell-routes-open"),
+                        w -> w.press("#window-routes-open"),
                         "bao-0, bao-2 aren’t reachable from here",
                         "Why is it not reachable from here?",
                         "Use Kubernetes or SSH…"),
@@ -82,7 +82,7 @@ class RoutePicturesTest {
                         "route-given",
                         RoutePicturesTest::window,
                         w -> {
-                            w.press("#shell-routes-open")
+                            w.press("#window-routes-open")
                                     .write("#details-route-address", "https://localhost:8201")
                                     .press("#details-route-use");
                             assertEquals(
@@ -93,7 +93,7 @@ class RoutePicturesTest {
                         "route-refused",
                         RoutePicturesTest::window,
                         w -> {
-                            w.press("#shell-routes-open")
+                            w.press("#window-routes-open")
                                     .write(
                                             "#details-route-address",
                                             "http://bao-0.example.com:8200")

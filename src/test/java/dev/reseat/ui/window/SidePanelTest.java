@@ -93,7 +93,7 @@ class SidePanelTest {
             Pictures.scene(window, Theme.LIGHT, 900, 640).snapshot(null);
             window.shown();
             window.getScene().snapshot(null);
-            ((Button) window.lookup("#shell-panel")).fire();
+            ((Button) window.lookup("#window-panel")).fire();
             Node panel = window.lookup(".panel.floating");
             assertNotNull(panel);
 
@@ -111,7 +111,7 @@ class SidePanelTest {
             Scene scene = Pictures.shown(model, window, 900, 640);
             scene.snapshot(null);
             model.selection().set(List.of(MountPath.auth("corp")));
-            ((Button) window.lookup("#shell-panel")).fire();
+            ((Button) window.lookup("#window-panel")).fire();
             assertNotNull(window.lookup(".panel.floating"));
 
             ((Hyperlink) window.lookup("#reload-clear")).fire();
@@ -127,7 +127,7 @@ class SidePanelTest {
             MainWindow window = Pictures.window(model);
             Pictures.shown(model, window, 900, 640).snapshot(null);
             model.selection().set(List.of(MountPath.auth("corp")));
-            ((Button) window.lookup("#shell-panel")).fire();
+            ((Button) window.lookup("#window-panel")).fire();
 
             model.signInAgain().run();
             assertNull(window.lookup(".panel.floating"));

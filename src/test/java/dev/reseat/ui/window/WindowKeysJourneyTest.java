@@ -58,7 +58,7 @@ class WindowKeysJourneyTest {
         WindowModel model = open();
         robot.type(KeyCode.F9);
         until(() -> model.live().stateProperty().get() instanceof LiveState.Paused);
-        Button pill = robot.lookup("#shell-live").queryAs(Button.class);
+        Button pill = robot.lookup("#window-live").queryAs(Button.class);
         until(() -> pill.getText().startsWith("paused"));
         assertTrue(pill.getAccessibleText().startsWith("paused"), pill.getAccessibleText());
         robot.clickOn(pill);
@@ -114,7 +114,7 @@ class WindowKeysJourneyTest {
         cluster.become(SampleCluster.fourNodes());
         clock.pass(Duration.ofSeconds(60));
         robot.interact(model::tick);
-        until(() -> robot.lookup("#shell-changes").queryAs(Button.class).isVisible());
+        until(() -> robot.lookup("#window-changes").queryAs(Button.class).isVisible());
         assertEquals(Set.of(MountPath.secret("kv")), model.selection().mounts());
         robot.type(KeyCode.F7);
         until(() -> robot.shows("#changes-list"));
