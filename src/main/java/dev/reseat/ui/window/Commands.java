@@ -49,6 +49,7 @@ final class Commands {
     }
 
     /// @param title message key, which also identifies the command
+    /// Uses the message key as the ID. Recent commands are stored by it, so the key must stay.
     private void add(String title, Icon icon, Doing doing, String... keys) {
         add(title, icon, Messages.text(title), doing, keys);
     }
