@@ -24,7 +24,7 @@ class PluginErrorGuideTest {
                     fork/exec /opt/plugins/corp: permission denied | may not read or execute
                     fork/exec /opt/plugins/corp: no such file or directory | C library
                     error verifying checksum: open /opt/plugins/corp: no such file or directory | didn’t find the program
-                    error while validating the command path: lstat /opt/plugins: no such file or directory | the folder in which
+                    error while validating the command path: lstat /opt/plugins: no such file or directory | or its folder
                     error verifying checksum: open /opt/plugins/corp: permission denied | may not read
                     error verifying checksum: open /opt/plugins/corp: too many open files | open no more files
                     error verifying checksum: read /opt/plugins/corp: input/output error | the drive
