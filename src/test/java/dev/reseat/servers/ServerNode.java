@@ -8,8 +8,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -18,6 +20,10 @@ import org.jspecify.annotations.Nullable;
 /// One node of a test's server: its folder, its address, and its process while it runs.
 public final class ServerNode {
     private static final Duration ANSWERS = Duration.ofSeconds(30);
+
+    /// The servers log their local time, with `Z` or an offset such as `-0800`.
+    private static final DateTimeFormatter LOG_TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSXX", Locale.ROOT);
 
     private final ServerBinary binary;
     private final String name;
@@ -119,7 +125,8 @@ public final class ServerNode {
     public Instant ledUntil() {
         try (Stream<String> lines = Files.lines(log())) {
             return lines.filter(line -> line.endsWith("core: pre-seal teardown starting"))
-                    .map(line -> Instant.parse(line.substring(0, line.indexOf(' '))))
+                    .map(line ->
+                            LOG_TIME.parse(line.substring(0, line.indexOf(' ')), Instant::from))
                     .max(Comparator.naturalOrder())
                     .orElse(Instant.MIN);
         } catch (IOException e) {
