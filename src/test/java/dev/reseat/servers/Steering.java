@@ -65,6 +65,17 @@ public final class Steering {
         return with("InitFail", words);
     }
 
+    /// Migrates a mount's data when this version first initializes it: reads a key, and writes it 0.3 s later.
+    /// A standby can't write, so it only starts after the active node has finished.
+    public Steering migrates() {
+        return with("Migrates", true);
+    }
+
+    /// Writes to a mount's storage in each initialization, which fails on every standby.
+    public Steering writesAtEveryStart() {
+        return with("WritesAtStart", true);
+    }
+
     /// Refuses each request for `info`, with this error. The mount still answers a request for help.
     public Steering failsToAnswer(String words) {
         return with("RequestFail", words);
