@@ -2,7 +2,7 @@
 # check-deb.sh DEB: installs the package in a minimal Debian, and tests it there: a command, version, tours on the practice cluster and a
 # real server, window, link, upgrade with existing data, removal.
 #
-# Needs Xvfb and what packaging/system.sh needs. If it can't create the system, it prints why and skips, or fails with CI=true.
+# Needs Xvfb and what packaging/system.sh needs. If it can't create the system, it prints why and skips, or fails with RESEAT_CI=true.
 # BAO=/path selects the server's program; by default it is the one in the tests' cache folder.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -79,7 +79,7 @@ if [ -n "$bao" ]; then
     unset BAO_ADDR BAO_TOKEN
     grep -E '^(Connected|verdict)' "$work/tour.log"
     say "tour of a real server"
-elif [ "${CI:-}" = true ]; then
+elif [ "${RESEAT_CI:-}" = true ]; then
     fail "no bao in the cache folder: run the tests first, or name one with BAO=/path"
 else
     echo "The tour of a real server was skipped: no bao in the cache folder."

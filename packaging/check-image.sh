@@ -49,7 +49,7 @@ if [ "$platform" = linux-x86_64 ]; then
             || found "machine code that an older processor lacks" "${said:-it crashed}"
     else
         echo "NOT CHECKED: the start on an older processor needs qemu-user." >&2
-        [ "${CI:-}" != true ] || bad=1
+        [ "${RESEAT_CI:-}" != true ] || bad=1
     fi
 fi
 

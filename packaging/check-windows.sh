@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# check-windows.sh [STEP ...]: runs the Windows jobs of the workflow Packages under Wine, with the same scripts and CI=true.
+# check-windows.sh [STEP ...]: runs the Windows jobs of the workflow Packages under Wine, with the same scripts and RESEAT_CI=true.
 # The steps are behavior, layout, package, keychain and installed; all by default. The last two try what package has built.
 # TESTS=A,B limits the tests to these classes. Logs go to target/windows, and the scripts work in a copy of the checkout there.
 #
@@ -96,7 +96,7 @@ windows() {
         for folder in /dev /tmp/.X11-unix "$1" "$2"; do mkdir -p "$0$folder"; mount --rbind "$folder" "$0$folder"; done
         shift 2
         exec chroot "$0" "$@"' "$root" "$work" ~/.m2/repository \
-        env -i -C "$checkout" CI=true PATH="$tools/bin:/usr/bin:/bin" JAVA_HOME="$tools" EMULATOR="$tools/bin/emulator" \
+        env -i -C "$checkout" RESEAT_CI=true PATH="$tools/bin:/usr/bin:/bin" JAVA_HOME="$tools" EMULATOR="$tools/bin/emulator" \
         HOME="$HOME" LANG=C.UTF-8 USER=admin DISPLAY=":$(cat "$work/display")" WINEPREFIX="$work/drive" WINEDEBUG=-all \
         WINEDLLOVERRIDES='mscoree,mshtml,winemenubuilder.exe=' \
         bash -c "mkdir -p \"\$WINEPREFIX\" && wineserver --persistent && wineboot > /dev/null 2>&1 && $1; code=\$?; wineserver --kill; exit \$code" \

@@ -9,10 +9,10 @@ cannot_make_system() {
     unshare --mount --pid --fork true 2> /dev/null || echo "this machine allows no mounts of its own."
 }
 
-# skip WHY: ends a check that can't run here. With CI=true, that is a failure.
+# skip WHY: ends a check that can't run here. With RESEAT_CI=true, that is a failure.
 skip() {
     echo "NOT CHECKED, $(basename "$0"): $*" >&2
-    [ "${CI:-}" != true ] || exit 1
+    [ "${RESEAT_CI:-}" != true ] || exit 1
     exit 0
 }
 

@@ -7,6 +7,9 @@ on:
     tags: ["v*"]
 permissions:
   contents: read
+env:
+  # a missing tool fails a test or a check, instead of skipping it
+  RESEAT_CI: "true"
 defaults:
   run:
     shell: bash

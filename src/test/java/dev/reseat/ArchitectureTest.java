@@ -22,8 +22,8 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.reseat.app.Main;
 import dev.reseat.client.HttpCluster;
 import dev.reseat.client.send.ReloadSender;
 import dev.reseat.reload.execute.EventRecorder;
@@ -35,9 +35,17 @@ import dev.reseat.session.Session;
 import dev.reseat.tunnel.AskPassProgram;
 import dev.reseat.tunnel.ChildProcesses;
 import dev.reseat.vault.Cluster;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -47,11 +55,9 @@ class ArchitectureTest {
     private static JavaClasses all;
 
     @BeforeAll
-    static void read() {
-        all =
-                new ClassFileImporter()
-                        .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                        .importPackages("dev.reseat");
+    static void read() throws URISyntaxException {
+        URI classes = Main.class.getProtectionDomain().getCodeSource().getLocation().toURI();
+        all = new ClassFileImporter().importPath(Path.of(classes));
         assertTrue(all.size() > 80, "the compiled classes are not where they are looked for");
     }
 
@@ -398,6 +404,35 @@ class ArchitectureTest {
                                 target(owner(nameMatching("java.lang.(ProcessBuilder|Runtime)")))
                                         .and(target(nameMatching("start.*|exec"))))
                         .because("no child may inherit RESEAT_SECRET"));
+    }
+
+    @Test
+    void onlyEntryPointsReadTheEnvironment() {
+        holds(
+                noClasses()
+                        .that()
+                        .doNotBelongToAnyOf(Main.class, AskPassProgram.class)
+                        .should()
+                        .accessTargetWhere(
+                                target(owner(name("java.lang.System"))).and(target(name("getenv"))))
+                        .because(
+                                "a test or a tour would call the server of the person who runs it"));
+    }
+
+    /// Reads the sources, because importing the classes of all tests takes seconds.
+    @Test
+    void testsStartProgramsInOnePlace() throws IOException {
+        Pattern start = Pattern.compile("new ProcessBuilder\\(|getRuntime\\(\\)\\s*\\.exec\\(");
+        List<String> starting = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
+            for (Path file : files.filter(f -> f.toString().endsWith(".java")).toList()) {
+                if (start.matcher(Files.readString(file)).find()) {
+                    starting.add(String.valueOf(file.getFileName()));
+                }
+            }
+        }
+        assertEquals(
+                List.of("TestProcess.java"), starting, "only it hides the person's environment");
     }
 
     @Test

@@ -8,13 +8,11 @@ import dev.reseat.app.system.SystemClock;
 import dev.reseat.client.HttpSignIn;
 import dev.reseat.client.http.EnvironmentProxies;
 import dev.reseat.history.SqliteJournal;
-import dev.reseat.profile.Defaults;
 import dev.reseat.profile.Directories;
 import dev.reseat.profile.EnvironmentReader;
 import dev.reseat.profile.JsonConnections;
 import dev.reseat.profile.Keychain;
 import dev.reseat.profile.SavedConnection;
-import dev.reseat.profile.SystemKeychain;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.session.DetachedRun;
 import dev.reseat.session.JournaledRuns;
@@ -87,40 +85,28 @@ final class App implements AutoCloseable {
     /// Completes once the tokens of closed windows are revoked, as far as their users wanted that.
     private CompletableFuture<Void> leaving = CompletableFuture.completedFuture(null);
 
-    /// @param folders folders of settings and journal
-    /// @param defaults the administrator's defaults for all users
     /// @param window runs work on the window's thread
     /// @param marks wraps every sign-in
-    App(Directories folders, Defaults defaults, Executor window, UnaryOperator<SignIn> marks) {
-        this(folders, defaults, window, marks, new SystemKeychain(), Tunnels.ofUser());
-    }
-
-    /// @param keychain stores secrets if the user wants that
-    /// @param tunnels runs the user's kubectl and ssh
-    App(
-            Directories folders,
-            Defaults defaults,
-            Executor window,
-            UnaryOperator<SignIn> marks,
-            Keychain keychain,
-            Tunnels tunnels) {
+    App(UserEnvironment user, Executor window, UnaryOperator<SignIn> marks) {
         this.marks = marks;
-        this.tunnels = tunnels;
-        this.keychain = keychain;
-        List<String> trouble = new ArrayList<>(defaults.trouble());
+        tunnels = user.tunnels();
+        keychain = user.keychain();
+        Directories folders = user.folders();
+        List<String> trouble = new ArrayList<>(user.defaults().trouble());
         Background io = opened(new Background());
         settingsFile = opened(new PreferencesFile(folders.settingsFile(), io, trouble::add));
         settings = Settings.of(settingsFile.all());
         threads = new Threads(Background.untilClosed(window), io);
         environment =
                 new EnvironmentReader(
-                        System.getenv(), folders.home(), defaults, folders.certificates());
+                        user.variables(), folders.home(), user.defaults(), folders.certificates());
         offer = environment.read();
         signIn =
                 new HttpSignIn(
                         Clock.systemUTC(),
-                        () -> environment.read().offeredToken().map(Sourced::value));
-        trouble.addAll(EnvironmentProxies.ignored(System.getenv()));
+                        () -> environment.read().offeredToken().map(Sourced::value),
+                        user.variables());
+        trouble.addAll(EnvironmentProxies.ignored(user.variables()));
         if (!environment.trouble().isEmpty()) {
             trouble.add(environment.trouble());
         }

@@ -42,9 +42,9 @@ public class CommandWiring implements CommandEnvironment {
     private final String system = System.getProperty("os.name", "");
     private final Defaults defaults;
 
-    public CommandWiring(Map<String, String> environment) {
+    public CommandWiring(Map<String, String> environment, Defaults defaults) {
         this.environment = environment;
-        this.defaults = Defaults.read(Defaults.file(system, environment));
+        this.defaults = defaults;
     }
 
     @Override
@@ -107,7 +107,7 @@ public class CommandWiring implements CommandEnvironment {
     @Override
     public Directories open(@Nullable Path data) {
         NativeLibraries.find();
-        defaults.applyProxy();
+        defaults.applyProxy(environment);
         Directories folders = UserFolders.open(data, environment);
         Logging.into(folders.logFile(), System.getProperty("reseat.log", "INFO"));
         return folders;
@@ -122,13 +122,15 @@ public class CommandWiring implements CommandEnvironment {
     public SignIn signIn(EnvironmentReader offer, Prompts prompts) {
         EnvironmentProxies.ignored(environment).forEach(this::err);
         return new HttpSignIn(
-                        Clock.systemUTC(), () -> offer.read().offeredToken().map(Sourced::value))
+                        Clock.systemUTC(),
+                        () -> offer.read().offeredToken().map(Sourced::value),
+                        environment)
                 .through(tunnels(), prompts);
     }
 
     @Override
     public Tunnels tunnels() {
-        return Tunnels.ofUser();
+        return Tunnels.ofUser(environment);
     }
 
     @Override

@@ -21,6 +21,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -38,20 +39,26 @@ final class Launcher {
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
 
     private final Options options;
-    private final Defaults defaults =
-            Defaults.read(Defaults.file(System.getProperty("os.name", ""), System.getenv()));
+    private final Map<String, String> variables;
+    private final Defaults defaults;
+
+    /// True for a tour of the practice cluster. It must neither call the user's server nor show it in a picture.
+    private final boolean isolated;
 
     /// Wraps every sign-in.
     private UnaryOperator<SignIn> marks = UnaryOperator.identity();
 
-    Launcher(Options options) {
+    Launcher(Options options, Map<String, String> variables) {
         this.options = options;
+        this.variables = variables;
+        isolated = !options.tourServer && (options.tour != null || display() == Display.NONE);
+        defaults = isolated ? Defaults.NONE : Defaults.ofComputer(variables);
     }
 
     /// Returns an exit code of [ExitCode].
     int run() {
         NativeLibraries.find();
-        defaults.applyProxy();
+        defaults.applyProxy(variables);
         if (options.software || defaults.software()) {
             System.setProperty("prism.order", "sw");
         }
@@ -67,7 +74,7 @@ final class Launcher {
     }
 
     private int cannotStart(String why) {
-        StartFailure.tell(why, options.tour != null);
+        StartFailure.tell(why, options.tour != null, variables);
         return ExitCode.STUCK;
     }
 
@@ -93,7 +100,7 @@ final class Launcher {
             var _ = ConnectionsFile.read(folders.connectionsFile(), _ -> {}).forgetClusters();
         }
         if (ownData && options.tourServer && !options.tourMounts.isEmpty()) {
-            Path own = UserFolders.ownConnections(System.getenv());
+            Path own = UserFolders.ownConnections(variables);
             marks = signIn -> new ReadOnlyMarks(signIn, own, Terminal::out);
         }
         Optional<String> missing = SystemLibrary.missing(SystemLibrary.TEXT);
@@ -115,7 +122,7 @@ final class Launcher {
         Logging.into(folders.logFile(), System.getProperty("reseat.log", "INFO"));
         try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
             ModelThread models = new ModelThread(thread);
-            App app = models.call(() -> new App(folders, defaults, thread, marks));
+            App app = models.call(() -> new App(user(folders), thread, marks));
             ShutdownGuard last = guard(app);
             try {
                 return new Tour(options.tourInto(folder), app.tourProgram(), models, Terminal::out)
@@ -143,7 +150,7 @@ final class Launcher {
             var _ = Reseat.start();
         }
         return switch (SingleInstance.claim(
-                folders.state(), StartRequest.of(options, System.getenv()), ANSWER_LIMIT)) {
+                folders.state(), StartRequest.of(options, variables), ANSWER_LIMIT)) {
             case SingleInstance.Claim.HandedOver _ -> {
                 Terminal.out("Reseat is already running. Switched to its window.");
                 yield 0;
@@ -203,8 +210,14 @@ final class Launcher {
         }
     }
 
+    private UserEnvironment user(Directories folders) {
+        return isolated
+                ? UserEnvironment.isolated(folders)
+                : UserEnvironment.of(folders, variables, defaults);
+    }
+
     private Directories folders() {
-        return UserFolders.open(options.data, System.getenv());
+        return UserFolders.open(options.data, variables);
     }
 
     /// Creates the program while JavaFX starts. Then runs the first action on the window's thread and waits for the end.
@@ -266,7 +279,7 @@ final class Launcher {
                             "Reseat {0} on Java {1}",
                             Version.number(),
                             Runtime.version());
-            App app = new App(folders, defaults, this::onWindow, marks);
+            App app = new App(user(folders), this::onWindow, marks);
             made.complete(app);
             // The form needs the fonts, the frame doesn't.
             Reseat.start().join();
@@ -291,9 +304,9 @@ final class Launcher {
         }
     }
 
-    private static Display display() {
+    private Display display() {
         return System.getProperty("glass.platform", "").equalsIgnoreCase("headless")
                 ? Display.NONE
-                : Display.of(System.getProperty("os.name", ""), System.getenv());
+                : Display.of(System.getProperty("os.name", ""), variables);
     }
 }

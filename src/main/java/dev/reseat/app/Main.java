@@ -5,10 +5,12 @@ import dev.reseat.app.system.StartFailure;
 import dev.reseat.cli.Commands;
 import dev.reseat.cli.Help;
 import dev.reseat.cli.SimilarNames;
+import dev.reseat.profile.Defaults;
 import dev.reseat.session.ExitCode;
 import dev.reseat.tunnel.AskPassProgram;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,10 +23,13 @@ import picocli.CommandLine;
 public final class Main {
     private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|(\\S+)");
 
+    /// The only reading of the environment. Every other class gets it from here, so that a test can hand in its own.
+    private static final Map<String, String> VARIABLES = System.getenv();
+
     private Main() {}
 
     public static void main(String[] args) {
-        if (AskPassProgram.called()) {
+        if (AskPassProgram.called(VARIABLES)) {
             AskPassProgram.main(args);
             return;
         }
@@ -36,12 +41,12 @@ public final class Main {
         try {
             Options options = all.length == 0 ? new Options() : read(all);
             if (options != null) {
-                System.exit(new Launcher(options).run());
+                System.exit(new Launcher(options, VARIABLES).run());
             }
         } catch (RuntimeException | Error e) {
             // Java would only print it, and the toolkit's threads would keep the process alive.
             e.printStackTrace();
-            StartFailure.tell("Reseat could not start: " + e, unattended(all));
+            StartFailure.tell("Reseat could not start: " + e, unattended(all), VARIABLES);
             System.exit(ExitCode.STUCK);
         }
     }
@@ -62,7 +67,7 @@ public final class Main {
         int code =
                 Commands.run(
                         next < 0 ? args : args.subList(0, next),
-                        new CommandWiring(System.getenv()));
+                        new CommandWiring(VARIABLES, Defaults.ofComputer(VARIABLES)));
         return next < 0 ? code : command(args.subList(next + 1, args.size()));
     }
 
@@ -118,7 +123,8 @@ public final class Main {
                     misplacedCommand(args).orElse(e.getMessage())
                             + System.lineSeparator()
                             + "Try reseat --help.",
-                    unattended(args));
+                    unattended(args),
+                    VARIABLES);
             System.exit(ExitCode.USAGE);
         }
         return options;

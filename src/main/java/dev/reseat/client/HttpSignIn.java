@@ -54,6 +54,7 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
@@ -78,15 +79,37 @@ public final class HttpSignIn implements SignIn {
     private final Supplier<Optional<Token>> environment;
     private final Supplier<Authorities> system;
     private final EnvironmentProxies proxies;
-    private final ReadLimits limits = ReadLimits.of(System.getenv());
+    private final ReadLimits limits;
     private final Supplier<Tunnels> tunnels;
     private final Prompts prompts;
     private final LogStreams.Shared openLogs;
     private @Nullable OkHttpClient base;
 
+    /// Signs in without proxy, and with the usual authorities and time limits.
+    ///
     /// @param environment reads the token that the user's environment has now
     public HttpSignIn(InstantSource clock, Supplier<Optional<Token>> environment) {
-        this(clock, environment, () -> SystemAuthorities.here().read(), EnvironmentProxies.here());
+        this(
+                clock,
+                environment,
+                () -> SystemAuthorities.here(Map.of()).read(),
+                new EnvironmentProxies(Map.of(), () -> null));
+    }
+
+    /// @param variables the user's, which can name proxies, authorities and a time limit
+    public HttpSignIn(
+            InstantSource clock,
+            Supplier<Optional<Token>> environment,
+            Map<String, String> variables) {
+        this(
+                clock,
+                environment,
+                () -> SystemAuthorities.here(variables).read(),
+                new EnvironmentProxies(variables, ProxySelector::getDefault),
+                ReadLimits.of(variables),
+                () -> Tunnels.ofUser(variables),
+                Prompts.NONE,
+                new LogStreams.Shared());
     }
 
     /// @param system reads the authorities that this computer trusts
@@ -100,7 +123,8 @@ public final class HttpSignIn implements SignIn {
                 environment,
                 system,
                 proxies,
-                Tunnels::ofUser,
+                ReadLimits.of(Map.of()),
+                () -> new Tunnels(Map.of()),
                 Prompts.NONE,
                 new LogStreams.Shared());
     }
@@ -110,6 +134,7 @@ public final class HttpSignIn implements SignIn {
             Supplier<Optional<Token>> environment,
             Supplier<Authorities> system,
             EnvironmentProxies proxies,
+            ReadLimits limits,
             Supplier<Tunnels> tunnels,
             Prompts prompts,
             LogStreams.Shared openLogs) {
@@ -120,6 +145,7 @@ public final class HttpSignIn implements SignIn {
         this.environment = environment;
         this.system = system;
         this.proxies = proxies;
+        this.limits = limits;
     }
 
     /// Returns a sign-in that opens tunnels with these programs.
@@ -127,7 +153,7 @@ public final class HttpSignIn implements SignIn {
     /// @param asking answers their questions for as long as a connection lasts
     public HttpSignIn through(Tunnels programs, Prompts asking) {
         return new HttpSignIn(
-                clock, environment, system, proxies, () -> programs, asking, openLogs);
+                clock, environment, system, proxies, limits, () -> programs, asking, openLogs);
     }
 
     @Override

@@ -22,7 +22,8 @@ import java.util.regex.Pattern;
 /// Runs the token helper from `~/.bao` or `~/.vault` as the CLIs do, with `get` or `store` as its only argument.
 ///
 /// @param command path of the program
-record CliTokenHelper(String command) implements TokenHelper {
+/// @param environment its variables
+record CliTokenHelper(String command, Map<String, String> environment) implements TokenHelper {
     /// The setting in HCL, or in JSON, which HCL includes.
     private static final Pattern SETTING =
             Pattern.compile(
@@ -45,7 +46,7 @@ record CliTokenHelper(String command) implements TokenHelper {
                         home.resolve(".bao").toString(),
                         home.resolve(".vault").toString());
         for (String file : files) {
-            Optional<TokenHelper> found = file.isBlank() ? Optional.empty() : in(file);
+            Optional<TokenHelper> found = file.isBlank() ? Optional.empty() : in(file, environment);
             if (found.isPresent()) {
                 return found;
             }
@@ -53,7 +54,8 @@ record CliTokenHelper(String command) implements TokenHelper {
         return Optional.empty();
     }
 
-    private static Optional<TokenHelper> in(String file) throws IOException {
+    private static Optional<TokenHelper> in(String file, Map<String, String> environment)
+            throws IOException {
         try {
             Path path = Path.of(file);
             if (!Files.isRegularFile(path)) {
@@ -65,7 +67,7 @@ record CliTokenHelper(String command) implements TokenHelper {
                 String command = setting.group(1).replaceAll("\\\\(.)", "$1");
                 return command.isBlank()
                         ? Optional.empty()
-                        : Optional.of(new CliTokenHelper(command));
+                        : Optional.of(new CliTokenHelper(command, environment));
             }
             if (text.contains("token_helper")) {
                 throw new IOException("its token_helper must be a text in quotes");
@@ -91,10 +93,16 @@ record CliTokenHelper(String command) implements TokenHelper {
         var _ = run("store", server, token.reveal());
     }
 
+    /// Leaves out the variables, which can hold a token.
+    @Override
+    public String toString() {
+        return command;
+    }
+
     /// @param input what it reads from its standard input, because others can see the arguments of a process
     /// @return what it has written
     private String run(String action, NodeAddress server, String input) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(command, action);
+        ProcessBuilder builder = ChildProcesses.builder(List.of(command, action), environment);
         builder.environment().put("VAULT_ADDR", server.value());
         builder.environment().put("BAO_ADDR", server.value());
         builder.redirectError(ProcessBuilder.Redirect.DISCARD);

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 /// @param values by name, only known ones
 /// @param trouble a sentence for each ignored line
 public record Defaults(Map<String, String> values, List<String> trouble) {
+    public static final Defaults NONE = new Defaults(Map.of(), List.of());
+
     public static final Set<String> KNOWN =
             Set.of("address", "namespace", "cacert", "software", "proxy", "no-proxy");
 
@@ -58,10 +60,18 @@ public record Defaults(Map<String, String> values, List<String> trouble) {
         return Path.of(folder, "reseat", "defaults.properties");
     }
 
+    /// Reads this computer's file. Tests and the training of packages skip it with `-Dreseat.noDefaults=true`.
+    public static Defaults ofComputer(Map<String, String> environment) {
+        if (Boolean.getBoolean("reseat.noDefaults")) {
+            return NONE;
+        }
+        return read(file(System.getProperty("os.name", ""), environment));
+    }
+
     /// Reads the file. Returns no values if it doesn't exist. Never throws.
     public static Defaults read(Path file) {
         if (TextFile.absent(file)) {
-            return new Defaults(Map.of(), List.of());
+            return NONE;
         }
         Properties read = new Properties();
         List<String> trouble = new ArrayList<>();
@@ -159,8 +169,8 @@ public record Defaults(Map<String, String> values, List<String> trouble) {
     }
 
     /// Sets the proxy of this Java runtime, unless the user has set one.
-    public void applyProxy() {
-        applyProxy(new RuntimeProxy(System.getProperties(), System.getenv()));
+    public void applyProxy(Map<String, String> environment) {
+        applyProxy(new RuntimeProxy(System.getProperties(), environment));
     }
 
     void applyProxy(RuntimeProxy runtime) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.Proxy;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 
 /// The program that ssh starts for a question. It passes the question to the running Reseat, and prints the answer for ssh.
 public final class AskPassProgram {
@@ -15,8 +16,8 @@ public final class AskPassProgram {
     private AskPassProgram() {}
 
     /// Returns true if ssh has started Reseat's launcher for a question, as it does on Windows.
-    public static boolean called() {
-        return System.getenv(VARIABLE) != null && Programs.WINDOWS;
+    public static boolean called(Map<String, String> environment) {
+        return environment.containsKey(VARIABLE) && Programs.WINDOWS;
     }
 
     public static void main(String[] question) {

@@ -109,16 +109,9 @@ final class Programs {
         }
         command.add(find(name).toString());
         command.addAll(arguments);
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(merged);
-        // Untouched variables keep their bytes, also those that aren't valid in the JVM's encoding.
-        Map<String, String> variables = builder.environment();
-        variables.keySet().removeIf(key -> !environment.containsKey(key));
-        environment.forEach((key, value) -> {
-            if (!value.equals(variables.get(key))) {
-                variables.put(key, value);
-            }
-        });
-        variables.putAll(more);
+        ProcessBuilder builder =
+                ChildProcesses.builder(command, environment).redirectErrorStream(merged);
+        builder.environment().putAll(more);
         try {
             // On Windows, a process without inherited streams gets a hidden console of its own,
             // which Ctrl+C doesn't reach.

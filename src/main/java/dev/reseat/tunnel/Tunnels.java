@@ -18,9 +18,10 @@ public class Tunnels {
         programs = new Programs(environment);
     }
 
-    public static Tunnels ofUser() {
+    /// Searches the folders of the usual installers too.
+    public static Tunnels ofUser(Map<String, String> environment) {
         return new Tunnels(
-                Programs.withUsualFolders(System.getenv(), System.getProperty("user.home", "")));
+                Programs.withUsualFolders(environment, System.getProperty("user.home", "")));
     }
 
     /// Returns the contexts of the kubeconfig, the current one first. Asks no server.

@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.application.Platform;
@@ -86,8 +85,9 @@ class AdviceInPracticeTest {
     @MethodSource("days")
     void withinThreeStepsEveryMountWorks(SimulatedServer server, BadDay day, boolean copies)
             throws Exception {
-        try (App app = Toolkit.on(() -> OpenProgram.app(folder, Map.of(), Platform::runLater))) {
-            Window window = OpenProgram.window(app);
+        try (ProgramWindow program = ProgramWindow.show(folder)) {
+            App app = program.app();
+            Window window = program.window();
             User user =
                     new User(
                             app,
@@ -101,8 +101,6 @@ class AdviceInPracticeTest {
             List<String> pressed = user.followAdvice(copies);
             List<String> broken = user.broken(day);
             NextSteps left = Toolkit.on(() -> app.reload().nextSteps().listedProperty().get());
-            // A window that stays after a failure would disturb the tests that click.
-            Toolkit.run(window::hide);
             assertTrue(
                     pressed.stream().filter(id -> !id.equals(CHECK)).count() <= STEPS,
                     pressed::toString);

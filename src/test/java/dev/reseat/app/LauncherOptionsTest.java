@@ -2,6 +2,7 @@ package dev.reseat.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.reseat.servers.TestProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,8 +22,7 @@ class LauncherOptionsTest {
                 Files.writeString(bin.resolve("java"), "#!/bin/sh\necho \"$JAVA_TOOL_OPTIONS\"\n");
         java.toFile().setExecutable(true);
         Path launcher = Files.copy(Path.of("packaging/linux/launcher"), bin.resolve("reseat"));
-        ProcessBuilder start = new ProcessBuilder("sh", launcher.toString(), "status");
-        start.environment().keySet().removeIf(name -> name.contains("JAVA_OPTIONS"));
+        ProcessBuilder start = TestProcess.builder("sh", launcher.toString(), "status");
         start.environment().put("JAVA_TOOL_OPTIONS", options);
         return start.redirectErrorStream(true).start().inputReader().readLine().strip();
     }

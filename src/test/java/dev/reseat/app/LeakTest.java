@@ -33,7 +33,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import javafx.application.Platform;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -41,14 +40,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /// Looks for secrets in all that a whole session leaves behind, on a server that repeats them wherever it can.
 @Tag("slow")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the token helper needs a shell")
-@ResourceLock(value = "windows", mode = ResourceAccessMode.READ)
+@Isolated("configures the log")
 class LeakTest {
     @TempDir Path folder;
 
@@ -80,24 +78,16 @@ class LeakTest {
                         PracticeCluster.start(
                                 SimulatedServer.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING);
                 RepeatingServer server = new RepeatingServer(practice);
-                App app =
-                        Toolkit.on(() ->
-                                new App(
-                                        folders,
-                                        new Defaults(Map.of(), List.of()),
-                                        Platform::runLater,
-                                        signIn -> signIn,
-                                        keychain,
-                                        new Tunnels(Map.of())))) {
+                ProgramWindow program =
+                        ProgramWindow.show(folder, keychain, new Tunnels(Map.of()))) {
             token = practice.token();
-            Window window = OpenProgram.window(app);
-            MarkedSession session = new MarkedSession(app, window, server, folder, left);
+            MarkedSession session =
+                    new MarkedSession(program.app(), program.window(), server, folder, left);
             session.signIn();
             session.look();
             session.register();
             session.reload();
             helper().store(server.address(), new Token(token));
-            Toolkit.run(() -> window.hide());
             assertEquals(0, server.strayed(), "requests to a stranger");
         }
         readFiles();

@@ -13,7 +13,6 @@ import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.plugins.MountPath;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import javafx.application.Platform;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -39,8 +38,9 @@ class MoveInPracticeTest {
     void aProgramOfThisComputerIsRegisteredAndVerified(
             SimulatedServer server, BadDay day, String copy) throws Exception {
         Path program = Shipped.file("corp-sso_v1.1.0", Shipped.elf(Shipped.AMD64, "")).in(folder);
-        try (App app = Toolkit.on(() -> OpenProgram.app(folder, Map.of(), Platform::runLater))) {
-            Window window = OpenProgram.window(app);
+        try (ProgramWindow open = ProgramWindow.show(folder)) {
+            App app = open.app();
+            Window window = open.window();
             Toolkit.run(() -> {
                 window.scene()
                         .addEventFilter(
@@ -91,7 +91,6 @@ class MoveInPracticeTest {
             Verdict verdict =
                     app.reload().shownProperty().get().orElseThrow().run().verdict().orElseThrow();
             assertEquals(Verdict.Word.VERIFIED, verdict.word(), verdict::sentence);
-            Toolkit.run(() -> window.hide());
         }
     }
 

@@ -2,8 +2,11 @@ package dev.reseat.app;
 
 import static dev.reseat.ui.window.fixtures.QuickRobot.until;
 
+import dev.reseat.fakes.FakeKeychain;
 import dev.reseat.profile.Defaults;
 import dev.reseat.profile.Directories;
+import dev.reseat.profile.Keychain;
+import dev.reseat.tunnel.Tunnels;
 import dev.reseat.ui.window.WindowModel;
 import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.answer.Part;
@@ -37,19 +40,20 @@ final class OpenProgram {
     /// Creates the program without a window.
     static App app(Path folder, Map<String, String> defaults, Executor thread) {
         return new App(
-                new Directories(folder, folder, folder),
-                new Defaults(defaults, List.of()),
+                user(folder, defaults, new FakeKeychain(), new Tunnels(Map.of())),
                 thread,
                 signIn -> signIn);
     }
 
-    /// Shows the window of a program for a tour.
-    static dev.reseat.app.Window window(App app) {
-        return Toolkit.on(() -> {
-            dev.reseat.app.Window made = app.window(1280, 800);
-            made.show(_ -> {});
-            return made;
-        });
+    /// Describes a user who has no variables, and this folder as home.
+    static UserEnvironment user(
+            Path folder, Map<String, String> defaults, Keychain keychain, Tunnels tunnels) {
+        return new UserEnvironment(
+                new Directories(folder, folder, folder),
+                Map.of(),
+                new Defaults(defaults, List.of()),
+                keychain,
+                tunnels);
     }
 
     WindowModel model() {

@@ -1,7 +1,9 @@
 package dev.reseat.app;
 
+import dev.reseat.servers.TestProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +42,9 @@ final class OwnProcess implements AutoCloseable {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(options);
+        // Java finds the home by the system's list of users, not by HOME.
+        command.add("-Duser.home=" + Files.createTempDirectory(TestProcess.home(), "user-"));
+        command.add(TestProcess.NO_DEFAULTS);
         command.addAll(
                 List.of(
                         "--enable-native-access=javafx.graphics,org.xerial.sqlitejdbc,dev.reseat",
@@ -48,8 +53,7 @@ final class OwnProcess implements AutoCloseable {
                         "--module",
                         "dev.reseat/dev.reseat.app.Main"));
         command.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().keySet().removeAll(List.of("DISPLAY", "WAYLAND_DISPLAY"));
+        ProcessBuilder builder = TestProcess.builder(command).redirectErrorStream(true);
         builder.environment().putAll(display);
         process = builder.start();
         out = process.inputReader();

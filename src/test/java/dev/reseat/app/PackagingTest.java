@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.servers.TestProcess;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -49,8 +50,7 @@ class PackagingTest {
                 "#!/bin/sh\necho \"GDK_GL=$GDK_GL\"\nulimit -c\necho \"LC_ALL=$LC_ALL\"\nprintf '%s\\n' \"$@\"\n");
         launcher.toFile().setExecutable(true);
         java.toFile().setExecutable(true);
-        ProcessBuilder start = new ProcessBuilder(launcher.toString(), "--data", "a b");
-        start.environment().remove("GDK_GL");
+        ProcessBuilder start = TestProcess.builder(launcher.toString(), "--data", "a b");
         start.environment().put("LC_ALL", "C");
         List<String> said = start.start().inputReader().lines().toList();
         Path few = Files.createDirectory(folder.resolve("few"));

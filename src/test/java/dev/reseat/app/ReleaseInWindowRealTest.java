@@ -91,7 +91,7 @@ class ReleaseInWindowRealTest {
         PluginFile present = new PluginFile(from.type(), from.name(), from.version(), installed);
         Toolkit.start();
         try (DevServer server = DevServer.start("release-to-" + to.version(), binary);
-                App app = Toolkit.on(() -> OpenProgram.app(folder, Map.of(), Platform::runLater))) {
+                ProgramWindow program = ProgramWindow.show(folder)) {
             present.installInto(server.node().pluginDirectory());
             String entry = "sys/plugins/catalog/secret/" + from.name();
             server.api()
@@ -110,7 +110,8 @@ class ReleaseInWindowRealTest {
             server.setUp().mount("published", present);
             server.api().put("published/greeting", Map.of("word", "hello")).ok();
             Path plugins = server.node().pluginDirectory();
-            Window window = OpenProgram.window(app);
+            App app = program.app();
+            Window window = program.window();
             TourStage stage =
                     new TourStage(window.stage(), Platform::runLater, app.model(), folder);
             stage.run(() -> {
@@ -172,7 +173,6 @@ class ReleaseInWindowRealTest {
             assertEquals(
                     "hello",
                     server.api().get("published/greeting").ok().data().path("word").asString());
-            Toolkit.run(() -> window.hide());
         }
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.servers.TestProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ class ReleaseScriptsTest {
 
     private int run(String script, String refType) throws IOException, InterruptedException {
         ProcessBuilder builder =
-                new ProcessBuilder("bash", "packaging/" + script, release.toString());
+                TestProcess.builder("bash", "packaging/" + script, release.toString());
         builder.environment().put("PATH", tools + ":" + System.getenv("PATH"));
         builder.environment().put("GITHUB_REF_TYPE", refType);
         builder.environment().put("GITHUB_REF_NAME", "v0.0.1");

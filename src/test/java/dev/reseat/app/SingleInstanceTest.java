@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.app.SingleInstance.Claim;
+import dev.reseat.servers.TestProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -171,7 +172,7 @@ class SingleInstanceTest {
     }
 
     private Process inAProcess() throws IOException {
-        return new ProcessBuilder(
+        return TestProcess.builder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "--module-path",
                         System.getProperty("jdk.module.path"),

@@ -51,11 +51,11 @@ class TourTest {
     }
 
     private void walk() {
-        try (App app = Toolkit.on(() -> OpenProgram.app(folder, Map.of(), Platform::runLater))) {
-            Window window = OpenProgram.window(app);
+        try (ProgramWindow program = ProgramWindow.show(folder)) {
+            App app = program.app();
+            Window window = program.window();
             Path tour = folder.resolve("tour");
             int code = tour(app, window, tour, lines::add).walk();
-            Toolkit.run(() -> window.hide());
             assertEquals(0, code, () -> String.join("\n", lines));
         }
     }

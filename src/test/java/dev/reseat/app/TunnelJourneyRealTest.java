@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.cli.CommandShell;
 import dev.reseat.fakes.FakeKeychain;
-import dev.reseat.profile.Defaults;
-import dev.reseat.profile.Directories;
 import dev.reseat.reload.Verdict;
 import dev.reseat.screen.Eyes;
 import dev.reseat.screen.Shown;
@@ -35,7 +33,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import javafx.application.Platform;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
@@ -153,6 +150,7 @@ class TunnelJourneyRealTest {
     /// Uses the whole program with mouse and keyboard, and counts the clicks.
     private final class Person implements AutoCloseable {
         private final String name;
+        private final ProgramWindow program;
         private final UserPrograms programs;
         private final RaftCluster raft;
         private final App app;
@@ -169,21 +167,16 @@ class TunnelJourneyRealTest {
             raft.mount("payments", LabPlugins.engine("v1.0.0"));
             raft.setUp().tune("payments", "v1.1.0");
             Toolkit.start();
-            app =
-                    Toolkit.on(() ->
-                            new App(
-                                    new Directories(folder, folder, folder),
-                                    new Defaults(Map.of(), List.of()),
-                                    Platform::runLater,
-                                    signIn -> signIn,
-                                    new FakeKeychain(),
-                                    programs.tunnels()));
-            window = OpenProgram.window(app);
             robot = new QuickRobot();
-            until(window.stage()::isFocused);
+            program = ProgramWindow.show(folder, new FakeKeychain(), programs.tunnels());
+            app = program.app();
+            window = program.window();
         }
 
         void click(String selector) {
+            if (clicks == 0) {
+                until(window.stage()::isFocused);
+            }
             Eyes.until(selector, () -> Shown.look(selector).isPresent());
             robot.clickOn(selector);
             clicks++;
@@ -256,12 +249,9 @@ class TunnelJourneyRealTest {
 
         @Override
         public void close() {
-            Toolkit.run(() -> {
-                Pictures.write(name, window.scene());
-                app.model().close();
-                window.hide();
-                app.close();
-            });
+            try (program) {
+                Toolkit.run(() -> Pictures.write(name, window.scene()));
+            }
             programs.awaitNoneRunning();
         }
     }

@@ -4,6 +4,7 @@ import dev.reseat.real.fixtures.Operator;
 import dev.reseat.servers.BaoBinary;
 import dev.reseat.servers.NodeCertificate;
 import dev.reseat.servers.PodCluster;
+import dev.reseat.servers.TestProcess;
 import dev.reseat.servers.UserPrograms;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
@@ -100,7 +101,7 @@ public final class ForwardsBenchmark {
         UserPrograms user = pods.api().user();
         user.awaitNoneRunning();
         ProcessBuilder builder =
-                new ProcessBuilder("bash", "-c", BY_HAND, "by-hand", between)
+                TestProcess.builder("bash", "-c", BY_HAND, "by-hand", between)
                         .redirectErrorStream(true);
         builder.environment().clear();
         builder.environment().putAll(user.environment());

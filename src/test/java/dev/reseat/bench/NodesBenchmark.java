@@ -5,6 +5,7 @@ import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.PluginFile;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.ServerNode;
+import dev.reseat.servers.TestProcess;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -66,7 +67,7 @@ public final class NodesBenchmark {
         List<Process> running = new ArrayList<>();
         for (ServerNode node : cluster.nodes()) {
             running.add(
-                    new ProcessBuilder(
+                    TestProcess.builder(
                                     "curl",
                                     "-s",
                                     "-o",

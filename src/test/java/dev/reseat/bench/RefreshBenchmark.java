@@ -4,6 +4,7 @@ import dev.reseat.client.HttpSignIn;
 import dev.reseat.fakes.FakePractice;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.servers.DevServer;
+import dev.reseat.servers.TestProcess;
 import dev.reseat.ui.window.WindowModel;
 import dev.reseat.ui.window.fixtures.Pictures;
 import dev.reseat.ui.window.fixtures.Toolkit;
@@ -137,7 +138,7 @@ public final class RefreshBenchmark {
     private static double curl(DevServer server) throws IOException, InterruptedException {
         long start = System.nanoTime();
         Process p =
-                new ProcessBuilder(
+                TestProcess.builder(
                                 "curl",
                                 "-s",
                                 "-o",

@@ -3,6 +3,7 @@ package dev.reseat.bench;
 import dev.reseat.servers.BaoBinary;
 import dev.reseat.servers.DevServer;
 import dev.reseat.servers.TestAuthority;
+import dev.reseat.servers.TestProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,7 +87,7 @@ public final class StatusBenchmark {
 
     private static Used run(Map<String, String> environment, String command) throws Exception {
         ProcessBuilder builder =
-                new ProcessBuilder("sh", "-c", command)
+                TestProcess.builder("sh", "-c", command)
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD);
         builder.environment()

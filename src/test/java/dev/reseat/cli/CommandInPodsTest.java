@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.app.CommandWiring;
 import dev.reseat.cli.CommandUser.Result;
+import dev.reseat.fakes.FakeKeychain;
 import dev.reseat.practice.BadDay;
 import dev.reseat.practice.PracticeCluster;
 import dev.reseat.practice.SimulatedServer;
+import dev.reseat.profile.Defaults;
 import dev.reseat.profile.Directories;
+import dev.reseat.profile.Keychain;
 import dev.reseat.tunnel.Installation;
 import dev.reseat.tunnel.LocalForward;
 import dev.reseat.tunnel.Pod;
@@ -69,7 +72,12 @@ class CommandInPodsTest {
         List<String> out = new CopyOnWriteArrayList<>();
         List<String> err = new CopyOnWriteArrayList<>();
         CommandWiring host =
-                new CommandWiring(Map.of("RESEAT_SECRET", cluster.token())) {
+                new CommandWiring(Map.of("RESEAT_SECRET", cluster.token()), Defaults.NONE) {
+                    @Override
+                    public Keychain keychain() {
+                        return new FakeKeychain();
+                    }
+
                     @Override
                     public void out(String text) {
                         out.add(text);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.servers.Await;
+import dev.reseat.servers.TestProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -60,7 +61,7 @@ public final class CommandShell {
     Process start(String script) throws IOException {
         // A build in the background ignores SIGINT, and would pass that on.
         ProcessBuilder builder =
-                new ProcessBuilder("setsid", "env", "--default-signal", "sh", "-ec", script);
+                TestProcess.builder("setsid", "env", "--default-signal", "sh", "-ec", script);
         builder.environment().clear();
         builder.environment().putAll(environment);
         return builder.directory(folder.toFile())

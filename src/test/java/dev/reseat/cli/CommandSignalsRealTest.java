@@ -15,6 +15,7 @@ import dev.reseat.servers.PluginFile;
 import dev.reseat.servers.Product;
 import dev.reseat.servers.RealPlugins;
 import dev.reseat.servers.RealServer;
+import dev.reseat.servers.TestProcess;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,7 +58,7 @@ class CommandSignalsRealTest {
                             "exec reseat reload --kube-namespace vault --mount one --mount two --yes --confirm staging/vault --json > run.json");
             try {
                 Await.until("a reload is out", () -> held.reloads() == 1 || !command.isAlive());
-                new ProcessBuilder("kill", "-s", "INT", "--", "-" + command.pid())
+                TestProcess.builder("kill", "-s", "INT", "--", "-" + command.pid())
                         .start()
                         .waitFor();
                 shell.await(command, "Stopping after this step");

@@ -8,6 +8,7 @@ import dev.reseat.fakes.FakeKeychain;
 import dev.reseat.practice.ClusterCopy;
 import dev.reseat.practice.PracticeCluster;
 import dev.reseat.practice.SimulatedServer;
+import dev.reseat.profile.Defaults;
 import dev.reseat.profile.Directories;
 import dev.reseat.profile.Keychain;
 import dev.reseat.tunnel.Tunnels;
@@ -36,7 +37,7 @@ public final class CommandUser {
     private final Path folder;
     private Optional<Deque<String>> answers = Optional.empty();
     private Consumer<String> reader = _ -> {};
-    private Optional<Tunnels> tunnels = Optional.empty();
+    private Tunnels tunnels = new Tunnels(Map.of());
     private Runnable signal = () -> {};
     private volatile Optional<Runnable> suspend = Optional.empty();
 
@@ -109,7 +110,7 @@ public final class CommandUser {
 
     /// Gives the user another `kubectl` and `ssh`.
     public CommandUser through(Tunnels programs) {
-        tunnels = Optional.of(programs);
+        tunnels = programs;
         return this;
     }
 
@@ -178,7 +179,7 @@ public final class CommandUser {
         final List<Integer> exits = new ArrayList<>();
 
         Computer() {
-            super(CommandUser.this.environment);
+            super(CommandUser.this.environment, Defaults.NONE);
         }
 
         @Override
@@ -211,7 +212,7 @@ public final class CommandUser {
 
         @Override
         public Tunnels tunnels() {
-            return tunnels.orElseGet(super::tunnels);
+            return tunnels;
         }
 
         @Override

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.reseat.app.Main;
 import dev.reseat.practice.PracticeCluster;
 import dev.reseat.servers.SeparateJvm;
+import dev.reseat.servers.TestProcess;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,11 +57,12 @@ final class ProgramJvm {
     }
 
     private static String command(String option, Path archive, String classPath) {
-        return "'%s/bin/java' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 '%s=%s' -Xlog:disable --enable-native-access=ALL-UNNAMED -cp '%s' %s"
+        return "'%s/bin/java' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 '%s=%s' -Xlog:disable --enable-native-access=ALL-UNNAMED %s -cp '%s' %s"
                 .formatted(
                         System.getProperty("java.home"),
                         option,
                         archive,
+                        TestProcess.NO_DEFAULTS,
                         classPath,
                         Main.class.getName());
     }

@@ -20,6 +20,7 @@ import dev.reseat.vault.answer.LogLine;
 import dev.reseat.vault.answer.LogStream;
 import dev.reseat.vault.signin.SignIn;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -56,7 +57,7 @@ class LogsOfWindowsTest {
     private static Cluster window(HttpSignIn program, PracticeCluster at) {
         SignIn.Outcome outcome =
                 TokenSignIn.with(
-                        program.through(Tunnels.ofUser(), Prompts.NONE),
+                        program.through(new Tunnels(Map.of()), Prompts.NONE),
                         new ServerAddress(address(at), Namespace.ROOT, null),
                         new Token(at.token()));
         return assertInstanceOf(SignIn.Outcome.SignedIn.class, outcome).cluster();

@@ -4,6 +4,7 @@ import dev.reseat.fakes.TestClassPath;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
+import dev.reseat.servers.TestProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +52,9 @@ final class OtherReseat implements AutoCloseable {
             command.addAll(0, List.of("/bin/sh", "-c", shell + " exec \"$@\"", "sh"));
         }
         return new OtherReseat(
-                new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start());
+                TestProcess.builder(command)
+                        .redirectError(ProcessBuilder.Redirect.INHERIT)
+                        .start());
     }
 
     /// Reads the next line that it prints.

@@ -3,6 +3,7 @@ package dev.reseat.profile;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.fakes.TestClassPath;
+import dev.reseat.servers.TestProcess;
 import dev.reseat.servers.Tool;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,7 +51,7 @@ class SystemKeychainRealTest {
                         "-cp",
                         TestClassPath.get(),
                         SystemKeychainRealTest.class.getName()));
-        ProcessBuilder session = new ProcessBuilder(command);
+        ProcessBuilder session = TestProcess.builder(command);
         session.redirectError(ProcessBuilder.Redirect.DISCARD);
         session.environment().put("HOME", home.toString());
         session.environment().put("XDG_DATA_HOME", home.toString());

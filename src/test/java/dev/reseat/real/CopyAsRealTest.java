@@ -15,6 +15,7 @@ import dev.reseat.servers.PluginFile;
 import dev.reseat.servers.RealPlugins;
 import dev.reseat.servers.RealServer;
 import dev.reseat.servers.Reply;
+import dev.reseat.servers.TestProcess;
 import dev.reseat.text.HiddenCharacters;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
@@ -175,7 +176,7 @@ class CopyAsRealTest {
         commands.addFirst(posix ? "" : "$PSNativeCommandArgumentPassing = '" + shell + "'");
         Path script = Files.writeString(folder.resolve("copied.ps1"), String.join("\n", commands));
         ProcessBuilder builder =
-                new ProcessBuilder(interpreter.orElseThrow().toString(), script.toString());
+                TestProcess.builder(interpreter.orElseThrow().toString(), script.toString());
         Map<String, String> environment = new HashMap<>();
         environment.put("PATH", folder + ":/usr/bin:/bin");
         environment.put("HOME", folder.toString());

@@ -1,5 +1,6 @@
 package dev.reseat.screen;
 
+import dev.reseat.servers.TestProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,7 +22,7 @@ final class VirtualScreen {
         try {
             // it ends when its last client has gone, so it cannot outlive a process that is killed
             Process server =
-                    new ProcessBuilder(
+                    TestProcess.builder(
                                     "Xvfb",
                                     "-displayfd",
                                     "1",

@@ -29,7 +29,7 @@ public final class Bastion implements AutoCloseable {
     }
 
     /// Starts with a known host key and a user's key without passphrase. Aborts the test if a tool is missing, or fails it
-    /// under `CI=true`.
+    /// under `RESEAT_CI=true`.
     ///
     /// @param name of its folder in `target/servers`
     public static Bastion start(String name) {
@@ -183,7 +183,7 @@ public final class Bastion implements AutoCloseable {
                         folder.resolve("sshd_config").toString()));
         try {
             process =
-                    new ProcessBuilder(command)
+                    TestProcess.builder(command)
                             .redirectErrorStream(true)
                             .redirectOutput(
                                     ProcessBuilder.Redirect.appendTo(

@@ -12,7 +12,7 @@ final class CondaForge {
 
     private CondaForge() {}
 
-    /// Returns the program's path in `folder`. Aborts the test if that fails, or fails it under `CI=true`.
+    /// Returns the program's path in `folder`. Aborts the test if that fails, or fails it under `RESEAT_CI=true`.
     ///
     /// @param spec such as `vault=2.0.1`
     static Path fetch(String spec, String program, Path folder) {
@@ -33,7 +33,8 @@ final class CondaForge {
             ToolRun run;
             try {
                 run =
-                        ToolRun.of(
+                        ToolRun.download(
+                                Folders.project(),
                                 command,
                                 Map.of("CONDA_PKGS_DIRS", folder.resolve("packages").toString()),
                                 FETCH);

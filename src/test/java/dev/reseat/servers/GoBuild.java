@@ -21,7 +21,7 @@ final class GoBuild {
     private GoBuild() {}
 
     /// Runs `go` with `arguments` in `directory`. Aborts the test if Go is missing or the modules can't be downloaded, or
-    /// fails it under `CI=true`.
+    /// fails it under `RESEAT_CI=true`.
     static void run(Path directory, Map<String, String> settings, List<String> arguments) {
         Map<String, String> environment = new HashMap<>(settings);
         environment.put("CGO_ENABLED", "0");
@@ -29,7 +29,7 @@ final class GoBuild {
         command.addAll(arguments);
         ToolRun run;
         try {
-            run = ToolRun.in(directory, command, environment, LIMIT);
+            run = ToolRun.download(directory, command, environment, LIMIT);
         } catch (UncheckedIOException e) {
             throw Tool.GO.missing();
         }

@@ -41,7 +41,7 @@ public final class KubeStandIn implements AutoCloseable {
         user = new UserPrograms(folder.resolve("home"));
     }
 
-    /// Starts without pods. Aborts the test if Go or kubectl is missing, or fails it under `CI=true`.
+    /// Starts without pods. Aborts the test if Go or kubectl is missing, or fails it under `RESEAT_CI=true`.
     ///
     /// @param name of its folder in `target/servers`
     public static KubeStandIn start(String name) {
@@ -192,7 +192,7 @@ public final class KubeStandIn implements AutoCloseable {
         try {
             Files.deleteIfExists(certificate);
             process =
-                    new ProcessBuilder(program.toString(), String.valueOf(port), folder.toString())
+                    TestProcess.builder(program.toString(), String.valueOf(port), folder.toString())
                             .redirectErrorStream(true)
                             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                             .start();

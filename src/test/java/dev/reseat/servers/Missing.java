@@ -3,18 +3,18 @@ package dev.reseat.servers;
 import org.opentest4j.TestAbortedException;
 
 /// Reports that this machine lacks something that a test needs. Such tests are normally skipped with the reason. Under
-/// `CI=true` they fail, because a skipped test would look like a passed one.
+/// `RESEAT_CI=true` they fail, because a skipped test would look like a passed one.
 final class Missing {
     private Missing() {}
 
-    /// The exception to throw: aborts the test, or fails it under `CI=true`.
+    /// The exception to throw: aborts the test, or fails it under `RESEAT_CI=true`.
     static RuntimeException because(String reason) {
         return inCi()
-                ? new IllegalStateException(reason + " (CI=true: not skipped)")
+                ? new IllegalStateException(reason + " (RESEAT_CI=true: not skipped)")
                 : new TestAbortedException(reason);
     }
 
     private static boolean inCi() {
-        return "true".equalsIgnoreCase(System.getenv("CI"));
+        return "true".equalsIgnoreCase(System.getenv("RESEAT_CI"));
     }
 }

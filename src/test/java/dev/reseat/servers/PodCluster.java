@@ -9,7 +9,7 @@ import dev.reseat.vault.address.ServerAddress;
 /// @param raft for the test's own requests, which need no forward
 public record PodCluster(RaftCluster raft, KubeStandIn api) implements AutoCloseable {
 
-    /// Starts pods with TLS; see [NodeCertificate]. Aborts the test if a tool is missing, or fails it under `CI=true`.
+    /// Starts pods with TLS; see [NodeCertificate]. Aborts the test if a tool is missing, or fails it under `RESEAT_CI=true`.
     public static PodCluster start(String name, ServerBinary binary) {
         return start(name, binary, Layout.PODS);
     }

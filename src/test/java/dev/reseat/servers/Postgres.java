@@ -30,7 +30,7 @@ public final class Postgres implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
-    /// Starts it. Aborts the test if PostgreSQL isn't installed, or fails it under `CI=true`.
+    /// Starts it. Aborts the test if PostgreSQL isn't installed, or fails it under `RESEAT_CI=true`.
     public static Postgres start() {
         try {
             Path programs = programs();
@@ -60,7 +60,7 @@ public final class Postgres implements AutoCloseable {
             }
             String port = LoopbackPorts.free(1).getFirst().toString();
             Process process =
-                    new ProcessBuilder(
+                    TestProcess.builder(
                                     command(
                                             programs,
                                             "postgres",

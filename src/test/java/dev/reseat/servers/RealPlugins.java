@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Marks tests that need real external plugins, which Go builds. The first plugin is built before the first of these tests.
-/// If that fails, they are skipped with the reason, or fail under `CI=true`. A test with plugins also needs [RealServer].
+/// If that fails, they are skipped with the reason, or fail under `RESEAT_CI=true`. A test with plugins also needs [RealServer].
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("real")

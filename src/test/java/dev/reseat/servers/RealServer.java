@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Marks tests that need a real `bao` or `vault`. It is downloaded before the first of them. If that fails, they are skipped
-/// with the reason, or fail under `CI=true`.
+/// with the reason, or fail under `RESEAT_CI=true`.
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("real")

@@ -25,7 +25,7 @@ public final class SeparateJvm implements AutoCloseable {
         command.addAll(List.of(arguments));
         try {
             process =
-                    new ProcessBuilder(command)
+                    TestProcess.builder(command)
                             .redirectErrorStream(true)
                             .redirectOutput(output.toFile())
                             .start();

@@ -37,8 +37,7 @@ final class ServerProcess {
 
     /// Starts another command of the server's program in the same way.
     static ServerProcess start(List<String> command, Path directory) {
-        ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
-        ToolRun.cleanEnvironment(builder);
+        ProcessBuilder builder = TestProcess.builder(command).directory(directory.toFile());
         builder.environment().put("HOME", directory.toString());
         builder.redirectErrorStream(true);
         builder.redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()));

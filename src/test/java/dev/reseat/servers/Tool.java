@@ -43,7 +43,7 @@ public enum Tool {
         this.files = files;
     }
 
-    /// Aborts the test with the packages to install, or fails it under `CI=true`.
+    /// Aborts the test with the packages to install, or fails it under `RESEAT_CI=true`.
     public void require() {
         if (!Arrays.stream(files.split(" ")).allMatch(Tool::isInstalled)) {
             throw missing();

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 /// @param err its standard error
 public record ToolRun(int exit, String out, String err) {
 
-    /// Runs `command` to its end. Adds `extra` to this process's environment, without the variables that begin with
-    /// `VAULT_` or `BAO_`. Throws [UncheckedIOException] if the program doesn't exist, and kills it after `limit`.
+    /// Runs `command` to its end. Adds `extra` to the variables of a [TestProcess].
+    /// Throws [UncheckedIOException] if the program doesn't exist, and kills it after `limit`.
     public static ToolRun of(List<String> command, Map<String, String> extra, Duration limit) {
         return in(Path.of("").toAbsolutePath(), command, extra, limit);
     }
@@ -24,17 +24,25 @@ public record ToolRun(int exit, String out, String err) {
     /// Runs `command` in `directory`.
     static ToolRun in(
             Path directory, List<String> command, Map<String, String> extra, Duration limit) {
+        return run(TestProcess.builder(command).directory(directory.toFile()), extra, limit);
+    }
+
+    /// Runs a tool that downloads, with the person's proxy.
+    static ToolRun download(
+            Path directory, List<String> command, Map<String, String> extra, Duration limit) {
+        return run(TestProcess.downloader(command).directory(directory.toFile()), extra, limit);
+    }
+
+    private static ToolRun run(ProcessBuilder builder, Map<String, String> extra, Duration limit) {
         try {
             Path out = Files.createTempFile("reseat-", ".out");
             Path err = Files.createTempFile("reseat-", ".err");
             try {
-                ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
-                cleanEnvironment(builder);
                 builder.environment().putAll(extra);
                 builder.redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()));
                 Process process =
                         builder.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
-                waitFor(process, command, limit);
+                waitFor(process, builder.command(), limit);
                 return new ToolRun(
                         process.exitValue(), Files.readString(out), Files.readString(err));
             } finally {
@@ -44,13 +52,6 @@ public record ToolRun(int exit, String out, String err) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /// Removes variables with the user's own server settings.
-    static void cleanEnvironment(ProcessBuilder builder) {
-        builder.environment()
-                .keySet()
-                .removeIf(name -> name.startsWith("VAULT_") || name.startsWith("BAO_"));
     }
 
     private static void waitFor(Process process, List<String> command, Duration limit) {

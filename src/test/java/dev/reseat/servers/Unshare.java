@@ -10,7 +10,7 @@ import java.util.Map;
 final class Unshare {
     private Unshare() {}
 
-    /// Aborts the test if this user can't create namespaces, or fails it under `CI=true`.
+    /// Aborts the test if this user can't create namespaces, or fails it under `RESEAT_CI=true`.
     static void require() {
         List<String> command = new ArrayList<>(hostName("trial"));
         command.add("true");

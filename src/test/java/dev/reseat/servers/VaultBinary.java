@@ -21,7 +21,7 @@ public final class VaultBinary {
     private VaultBinary() {}
 
     /// The program set with `-Dvault=/path`, otherwise the one on the `PATH` from version 1.19 on, otherwise version
-    /// [#NEWEST]. Aborts the test if there is none, or fails it under `CI=true`.
+    /// [#NEWEST]. Aborts the test if there is none, or fails it under `RESEAT_CI=true`.
     public static ServerBinary standard() {
         return ServerBinary.named(Product.VAULT)
                 .or(VaultBinary::onPath)

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.servers.Await;
 import dev.reseat.servers.SeparateJvm;
+import dev.reseat.servers.TestProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -55,7 +56,7 @@ class KilledJvmTest {
         int patience = Math.toIntExact(Await.PATIENCE.toMillis());
         try (ServerSocket test = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             test.setSoTimeout(patience);
-            ProcessBuilder builder = new ProcessBuilder(JAVA_FOLDER.resolve("java").toString());
+            ProcessBuilder builder = TestProcess.builder(JAVA_FOLDER.resolve("java").toString());
             builder.command().addAll(arguments(Starter.class, String.valueOf(test.getLocalPort())));
             Process starter = builder.start();
             try (Socket started = test.accept()) {

@@ -14,6 +14,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /// Tells the user why Reseat doesn't start. A start from a menu has no terminal, so the system shows a dialog too. JavaFX can't,
 /// because it may be the part that failed.
@@ -28,7 +29,7 @@ public final class StartFailure {
     /// Shows the reason on the terminal, or in a dialog.
     ///
     /// @param unattended true for a tour or a command, which must never open a dialog
-    public static void tell(String why, boolean unattended) {
+    public static void tell(String why, boolean unattended, Map<String, String> environment) {
         Terminal.err(why);
         if (unattended) {
             return;
@@ -42,7 +43,7 @@ public final class StartFailure {
                 messageBox(why);
             }
         } else if (Terminal.console().isEmpty()
-                && Display.of(system, System.getenv()) != Display.NONE) {
+                && Display.of(system, environment) != Display.NONE) {
             startFirst(dialogs(system, why));
         }
     }

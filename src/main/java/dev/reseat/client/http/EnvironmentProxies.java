@@ -59,10 +59,6 @@ public final class EnvironmentProxies extends ProxySelector {
                                 .orElse(""));
     }
 
-    public static EnvironmentProxies here() {
-        return new EnvironmentProxies(System.getenv(), ProxySelector::getDefault);
-    }
-
     /// Returns a selector that uses the proxy which the user entered for a connection.
     public EnvironmentProxies with(Proxy entered) {
         return new EnvironmentProxies(

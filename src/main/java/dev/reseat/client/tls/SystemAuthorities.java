@@ -50,9 +50,8 @@ public final class SystemAuthorities {
         this.root = root;
     }
 
-    public static SystemAuthorities here() {
-        return new SystemAuthorities(
-                System.getProperty("os.name", ""), System.getenv(), Path.of("/"));
+    public static SystemAuthorities here(Map<String, String> environment) {
+        return new SystemAuthorities(System.getProperty("os.name", ""), environment, Path.of("/"));
     }
 
     /// Reads the current authorities in some ten milliseconds. Skips invalid certificates. Falls back to Java's list if the

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.reseat.fakes.TestClassPath;
+import dev.reseat.servers.TestProcess;
 import dev.reseat.ui.state.SavedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -94,7 +95,7 @@ class ReportFileTest {
     void aFullDiskLeavesTheOldReport() throws IOException {
         Path file = Files.writeString(folder.resolve("reseat.md"), "old");
         Process other =
-                new ProcessBuilder(
+                TestProcess.builder(
                                 "/bin/sh",
                                 "-c",
                                 "ulimit -f 1; exec \"$@\"",

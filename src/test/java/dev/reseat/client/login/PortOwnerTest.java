@@ -2,6 +2,7 @@ package dev.reseat.client.login;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.reseat.servers.TestProcess;
 import dev.reseat.servers.Tool;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -16,7 +17,7 @@ class PortOwnerTest {
     void aProgramIsNamedWithItsProcess() throws IOException {
         Tool.LSOF.require();
         String server = Path.of(System.getProperty("java.home"), "bin", "jwebserver").toString();
-        Process web = new ProcessBuilder(server, "-b", "127.0.0.1", "-p", "0").start();
+        Process web = TestProcess.builder(server, "-b", "127.0.0.1", "-p", "0").start();
         try (BufferedReader said = web.inputReader()) {
             String address =
                     said.lines().filter(line -> line.startsWith("URL")).findFirst().orElseThrow();

@@ -8,6 +8,7 @@ import dev.reseat.fakes.Example;
 import dev.reseat.reload.PlannedRequests;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.servers.TestProcess;
 import dev.reseat.text.HiddenCharacters;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.PlannedRequest;
@@ -207,7 +208,7 @@ class CopyAsTest {
         Files.writeString(bin.resolve(program), script);
         Files.setPosixFilePermissions(
                 bin.resolve(program), PosixFilePermissions.fromString("rwx------"));
-        ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", text);
+        ProcessBuilder builder = TestProcess.builder("/bin/sh", "-c", text);
         builder.environment().put("PATH", bin + ":/usr/bin:/bin");
         builder.environment().put("VAULT_TOKEN", "hvs.from-the-environment");
         for (String variable : VARIABLES) {

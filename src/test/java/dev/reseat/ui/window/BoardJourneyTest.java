@@ -143,7 +143,7 @@ class BoardJourneyTest {
                 model.selection()
                         .mounts()
                         .equals(Set.of(MountPath.auth("corp-ci"), MountPath.auth("corp"))));
-        robot.doubleClickOn(at(500, 164));
+        robot.interact(() -> Events.doubleClick(surface(), 500, 164));
         until(() -> model.detailsHistory().openedProperty().get().isPresent());
         assertEquals(2, model.selection().mounts().size(), "a double click leaves the choice");
     }
