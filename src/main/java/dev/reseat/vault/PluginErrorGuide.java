@@ -12,10 +12,16 @@ import java.util.regex.Pattern;
 
 /// Explains the texts with which servers say that a plugin doesn't start: the cause and its remedy.
 public final class PluginErrorGuide {
+    /// Finds a path. It can have blanks if something marks its end: a colon, a quote, or the next field of go-plugin's report.
     private static final Pattern PROGRAM =
             Pattern.compile(
-                    "(?:fork/exec|open|read|lstat|path:?) +\"?(/[^\\s:\"]+)",
+                    "(?:fork/exec|open|read|lstat|path:?) +\"?(/[^:\"\\n]{1,1024}?(?=[:\"]|\\s+Mode:)|/[^\\s:\"]+)",
                     Pattern.CASE_INSENSITIVE);
+
+    /// Matches a path in an error of Go, with the colon after it.
+    private static final String FILE = "(?:\\S+|(?:[A-Z]:)?[^:\\n]{1,1024}+:)";
+
+    private static final Pattern SHELL_WORD = Pattern.compile("[\\p{L}\\p{N}_./+=@,-]+");
     private static final Pattern UID = Pattern.compile("my uid (\\d+)");
 
     /// Tells how to change a program in Kubernetes.
@@ -32,14 +38,14 @@ public final class PluginErrorGuide {
         }
     }
 
-    /// @param text a regular expression
+    /// @param text a regular expression, in which `<file>` stands for a path
     /// @param cure `{path}` stands for the path of the plugin's program, `{cli}` for the server's own program, `{uid}` for its user, `{pods}` for
     ///     how to change a file in Kubernetes, `{again}` for repeating the request
     /// @param after the requests for which it holds
     private record Known(Pattern text, String cause, String cure, Set<Request> after, Fault fault) {
         Known(String text, String cause, String cure) {
             this(
-                    Pattern.compile(text, Pattern.CASE_INSENSITIVE),
+                    Pattern.compile(text.replace("<file>", FILE), Pattern.CASE_INSENSITIVE),
                     cause,
                     cure,
                     Set.of(Request.RELOAD, Request.REGISTRATION, Request.REHEARSAL),
@@ -84,7 +90,7 @@ public final class PluginErrorGuide {
     }
 
     private static final String PROCESS_ENDED =
-            "error reading from server|(dial|read|write) unix \\S*plugin|(connection|plugin) is shut ?down"
+            "error reading from server|(dial|read|write) unix [^:\\n]{0,256}plugin|(connection|plugin) is shut ?down"
                     + "|(transport|client connection) is closing";
 
     /// The most telling texts come first, because the first match counts. Each has its source above it.
@@ -104,7 +110,7 @@ public final class PluginErrorGuide {
                                     + " server’s service or container. Then {again} again."),
                     // fork(2)
                     new Known(
-                            "fork/exec \\S+ cannot allocate memory|runtime: out of memory",
+                            "fork/exec <file> cannot allocate memory|runtime: out of memory",
                             "The node has too little memory for the program.",
                             "Free some there, or raise the limit of the server’s service or container. Then {again} again."),
                     // support.hashicorp.com 115012787688, hashicorp/vault#19856
@@ -156,13 +162,13 @@ public final class PluginErrorGuide {
                                     + " avoids this."),
                     // seen on OpenBao 2.6.1 and 2.7.2, also as status 403
                     new Known(
-                            "(fork/exec|checksum: open|lstat) \\S+ permission denied",
+                            "(fork/exec|checksum: open|lstat) <file> permission denied",
                             "The server’s user may not read or execute the program.",
                             "On that node: chmod 755 {path}.{pods} Also check the folders above it, and that its file system"
                                     + " isn’t mounted with noexec."),
                     // seen on Vault 1.21.4
                     new Known(
-                            "error verifying checksum: read \\S+ is a directory",
+                            "error verifying checksum: read <file> is a directory",
                             "That path is a folder on that node.",
                             "Move the program out of it, to exactly {path}.{pods}"),
                     // hashicorp/vault, vault/plugincatalog/plugin_catalog.go
@@ -183,35 +189,35 @@ public final class PluginErrorGuide {
                             "On that node: chmod go-w {path}.{pods}"),
                     // seen on OpenBao 2.6.2 and 2.7.2
                     new Known(
-                                    "(checksum: open|lstat) \\S+ no such file",
+                                    "(checksum: open|lstat) <file> no such file",
                                     "That node didn’t find the program or its folder.",
                                     "Copy it there, so that {path} exists.{pods}")
                             .is(Fault.LACKS_PROGRAM),
                     // errno(3)
                     new Known(
-                            "stale (NFS )?file handle|(fork/exec|open|read|lstat) /\\S+ input/output error",
+                            "stale (NFS )?file handle|(fork/exec|open|read|lstat) (?=/)<file> input/output error",
                             "That node can’t read the drive with the program.",
                             "Mount the drive again or repair it, then {again} again."),
                     // execve(2)
                     new Known(
-                            "fork/exec \\S+ no such file or directory",
+                            "fork/exec <file> no such file or directory",
                             "The program or the C library that it was built with is missing on that node.",
                             "Run ldd on {path} there to see which. A build for glibc doesn’t start on Alpine; a static one"
                                     + " (CGO_ENABLED=0) starts everywhere."),
                     // execve(2), hashicorp/vault#1042
                     new Known(
-                            "fork/exec \\S+ operation not permitted",
+                            "fork/exec <file> operation not permitted",
                             "The program has a capability that the server’s container lacks, or a security module stops it.",
                             "Start the container with IPC_LOCK, or take the capability away: sudo setcap -r {path}.{pods}"
                                     + " Otherwise, read the log of SELinux or AppArmor."),
                     // fork(2)
                     new Known(
-                            "fork/exec \\S+ resource temporarily unavailable|too many open files",
+                            "fork/exec <file> resource temporarily unavailable|too many open files",
                             "The server may start no more processes, or open no more files.",
                             "Raise TasksMax and LimitNOFILE of its service. End plugin processes that no mount uses."),
                     // hashicorp/go-plugin, client.go; also for a read-only socket folder
                     new Known(
-                                    "no space left on device|read-only file system|mkdir \\S+ permission denied",
+                                    "no space left on device|read-only file system|mkdir <file> permission denied",
                                     "A write has failed, most often to the node’s disk or to its folder for temporary files.",
                                     "Free space on that node, or set TMPDIR to a folder that the server may write to.")
                             .only(Request.values()),
@@ -355,6 +361,11 @@ public final class PluginErrorGuide {
         return program.find() ? Optional.of(program.group(1)) : Optional.empty();
     }
 
+    /// Quotes a path if needed. Otherwise, a pasted `chown` would change the folder that is named before the first blank.
+    private static String forShell(String path) {
+        return SHELL_WORD.matcher(path).matches() ? path : "'" + path.replace("'", "'\\''") + "'";
+    }
+
     /// Names a file by its version, where no catalog is at hand. The history keeps no file names.
     public static String fileOf(String plugin, Optional<PluginBuild> build) {
         return ("the file of " + plugin + " " + build.map(PluginBuild::version).orElse("")).strip();
@@ -417,7 +428,8 @@ public final class PluginErrorGuide {
 
     private static Optional<Advice> explain(
             String words, Product product, boolean inPod, Optional<String> file, Request request) {
-        String path = program(words).or(() -> file).orElse("the program");
+        String path =
+                program(words).map(PluginErrorGuide::forShell).or(() -> file).orElse("the program");
         Matcher uid = UID.matcher(words);
         String user = uid.find() ? uid.group(1) : "USER";
         return known(words, request)

@@ -78,6 +78,26 @@ class PluginErrorGuideTest {
     void aKnownTextIsExplainedByItsCause(String words, String cause) {
         String said = PluginErrorGuide.explain(words, Product.OPENBAO).orElseThrow().cause();
         assertTrue(said.contains(cause), said);
+
+        String withBlanks = words.replaceAll("/(opt|tmp)/", "/Jörg Müller/");
+        assertEquals(
+                said, PluginErrorGuide.explain(withBlanks, Product.OPENBAO).orElseThrow().cause());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "fork/exec %s: permission denied",
+                "path \"%s\" is not owned by my uid 100",
+                "Unrecognized remote plugin message:\n  Path: %s\n  Mode: -rwxr-xr-x",
+                "Unrecognized remote plugin message: Path: %s Mode: -rwxr-xr-x"
+            })
+    void aPathWithBlanksIsOneWordOfTheCommand(String form) {
+        String words = form.replace("%s", "/opt/Jörg's plugins/corp");
+
+        assertEquals(Optional.of("/opt/Jörg's plugins/corp"), PluginErrorGuide.program(words));
+        String advice = after(Request.RELOAD, words);
+        assertTrue(advice.contains(" '/opt/Jörg'\\''s plugins/corp'"), advice);
     }
 
     @Test
