@@ -21,8 +21,8 @@ record KubectlErrors(String context, String namespace, String right) {
                             + "|exec: fork/exec (.+?): (?:no such file|The system cannot find)"
                             + "|unknown command \"(.+?)\" for \"kubectl\"");
 
-    private static final Pattern UNUSABLE_HELPER =
-            Pattern.compile("exec: fork/exec (.+?): (permission denied|exec format error)");
+    /// Takes any reason, because Windows can give it in the user's language.
+    private static final Pattern UNUSABLE_HELPER = Pattern.compile("exec: fork/exec (.+?): (.+)");
 
     TunnelFailure explain(String output) {
         // This is about a kubelet, but its text would also match the

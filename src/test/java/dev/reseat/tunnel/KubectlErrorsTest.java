@@ -20,6 +20,7 @@ class KubectlErrorsTest {
                     getting credentials: exec: executable C:\\Program Files\\aws.exe not found | NO_PROGRAM | Program Files\\aws.exe, so install it or correct
                     getting credentials: exec: executable aws failed with exit code 127 | NO_PROGRAM | helper aws, so install it or add
                     getting credentials: exec: fork/exec /opt/aws: permission denied | NO_PROGRAM | /opt/aws (permission denied)
+                    getting credentials: exec: fork/exec C:/aws.exe: Zugriff verweigert | NO_PROGRAM | C:/aws.exe (Zugriff verweigert)
                     error: unknown command "oidc-login" for "kubectl", getting credentials | NO_PROGRAM | helper oidc-login,
                     getting credentials: exec: executable aws failed with exit code 255 | LOGIN | has expired
                     """)

@@ -78,17 +78,19 @@ public final class ConnectionErrors {
     /// Describes why a connection failed, as a clause for the user. Redacts tokens, because the exception's message can
     /// contain a non-HTTP answer that echoes the request.
     public static String words(IOException trouble, TokenRedactor redactor) {
-        return TokenRedactor.cut(redactor.out(told(trouble)), LONGEST);
+        return TokenRedactor.cut(redactor.out(description(trouble)), LONGEST);
     }
 
-    private static String told(IOException trouble) {
+    private static String description(IOException trouble) {
         return switch (trouble) {
             case TunnelFailure e -> clause(e);
             case UnknownHostException _ -> "no such host";
             case NoRouteToHostException _ -> "no route to that host";
-            case ConnectException e when has(e, "Connection refused") -> "connection refused";
+            // Its text is translated. The system's time limit throws it too, but ours ends earlier.
+            case ConnectException _ -> "connection refused";
             case SSLException e -> TlsErrors.clause(e);
             case InterruptedIOException _ -> "no answer in time";
+            // OkHttp's own words, which no system translates.
             case IOException e when has(e, "unexpected end of stream") -> "the connection broke";
             default -> "the connection broke: " + message(trouble);
         };

@@ -38,6 +38,7 @@ public record HttpClients(
     /// Total time limit of a list. Without it, a list that arrives very slowly would delay every later refresh.
     public static final Duration LIST = Duration.ofMinutes(3);
 
+    /// Must stay below the systems' own limits (21 s on Windows), which [ConnectionErrors] can't tell from a refusal.
     static final Duration CONNECT = Duration.ofSeconds(10);
 
     /// Maximum size of a list, in bytes.

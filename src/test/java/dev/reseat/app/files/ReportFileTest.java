@@ -2,6 +2,7 @@ package dev.reseat.app.files;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -123,8 +124,10 @@ class ReportFileTest {
     void aFullDiskIsSaidInOneSentence() {
         Path full = Path.of("/dev/full");
         assumeTrue(Files.exists(full), "only Linux has a disk that is always full");
+        String ofSystem =
+                assertThrows(IOException.class, () -> Files.write(full, new byte[1])).getMessage();
         assertEquals(
-                "Not saved. /dev/full couldn’t be written (No space left on device).",
+                "Not saved. /dev/full couldn’t be written (" + ofSystem + ").",
                 ReportFile.write(full, new byte[] {1, 2, 3}, true));
     }
 }
