@@ -46,7 +46,7 @@
         <!-- A test run is too short for the optimizing compiler and for a heap that grows. Only Linux has huge pages. -->
         <memory.jvm>-XX:+UseSerialGC -Xms512m -Xmn256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</memory.jvm>
         <quick.jvm>${memory.jvm} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m</quick.jvm>
-        <real.jvm>${memory.jvm} -XX:+UnlockDiagnosticVMOptions -XX:CompilerDirectivesFile=${project.basedir}/src/test/jvm/compiler.json</real.jvm>
+        <real.jvm>${memory.jvm} -XX:+UnlockDiagnosticVMOptions "-XX:CompilerDirectivesFile=${project.basedir}/src/test/jvm/compiler.json"</real.jvm>
         <headless.jvm>-Dglass.platform=Headless -Dprism.order=sw -Djavafx.animation.pulse=250 --enable-native-access=javafx.graphics,org.xerial.sqlitejdbc,dev.reseat --add-opens=javafx.graphics/com.sun.javafx.application=ALL-UNNAMED --add-opens=javafx.graphics/com.sun.glass.ui=dev.reseat --add-opens=dev.reseat/dev.reseat.servers=ALL-UNNAMED --add-opens=dev.reseat/dev.reseat.ui.window.fixtures=ALL-UNNAMED</headless.jvm>
         <test.jvm>${quick.jvm} ${headless.jvm}</test.jvm>
         <screen.jvm>${quick.jvm} -Dprism.order=sw -Dglass.gtk.uiScale=1 --enable-native-access=javafx.graphics,org.xerial.sqlitejdbc,dev.reseat --add-opens=dev.reseat/dev.reseat.screen=ALL-UNNAMED</screen.jvm>
@@ -342,7 +342,7 @@
                                     junit.jupiter.execution.parallel.config.fixed.max-pool-size = 8
                                 </configurationParameters>
                             </properties>
-                            <argLine>${test.jvm} -Djavafx.cachedir=${project.build.directory}/javafx-${surefire.forkNumber}</argLine>
+                            <argLine>${test.jvm} "-Djavafx.cachedir=${project.build.directory}/javafx-${surefire.forkNumber}"</argLine>
                         </configuration>
                     </execution>
                     <!-- goes through all screens, and draws the window in hundreds of states to target/pictures -->
@@ -355,7 +355,7 @@
                         <configuration>
                             <groups>pictures</groups>
                             <forkCount>2</forkCount>
-                            <argLine>${test.jvm} -Djavafx.cachedir=${project.build.directory}/javafx-${surefire.forkNumber}</argLine>
+                            <argLine>${test.jvm} "-Djavafx.cachedir=${project.build.directory}/javafx-${surefire.forkNumber}"</argLine>
                         </configuration>
                     </execution>
                     <!-- tests with real servers and whole programs; six classes run at once, because they mostly wait -->
@@ -389,7 +389,7 @@
                         <configuration>
                             <groups>screen</groups>
                             <forkCount>2</forkCount>
-                            <argLine>${screen.jvm} -Djavafx.cachedir=${project.build.directory}/javafx-${surefire.forkNumber}</argLine>
+                            <argLine>${screen.jvm} "-Djavafx.cachedir=${project.build.directory}/javafx-${surefire.forkNumber}"</argLine>
                         </configuration>
                     </execution>
                 </executions>

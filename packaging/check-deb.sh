@@ -6,6 +6,7 @@
 # BAO=/path selects the server's program; by default it is the one in the tests' cache folder.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+. packaging/isolate.sh
 . packaging/system.sh
 deb=$(readlink -f "$1")
 began=$SECONDS

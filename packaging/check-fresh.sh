@@ -1,6 +1,9 @@
 #!/usr/bin/env bash
 # Runs the README's first commands in a system that has only a JDK 25 and Maven, as an ordinary user and as root.
 #
+# The user works as an administrator may: in German, outside UTC, in a folder with a blank and umlauts, and with a server, a token and
+# a proxy set. A listener stands for that server and proxy, and must get no connection.
+#
 # Copies the compiled classes, because compiling needs no other tools. Root runs only the practice reload and the tests of one
 # package, to save time. Uses this machine's Maven and its downloads.
 set -euo pipefail
@@ -11,14 +14,15 @@ began=$SECONDS
 say() { printf '%4d s  %s\n' $((SECONDS - began)) "$*"; }
 fail() { echo "FAILED: $*" >&2; exit 1; }
 work=$(mktemp -d)
-trap 'rm -rf --one-file-system "$work"' EXIT
+trap 'kill ${listener:-} 2> /dev/null || true; rm -rf --one-file-system "$work"' EXIT
 why=$(cannot_make_system)
 [ -z "$why" ] || skip "$why"
 root=$work/root
-why=$(make_system "$root") || skip "$why"
+why=$(make_system "$root" "" --include=locales) || skip "$why"
+inside localedef -i de_DE -f UTF-8 de_DE.UTF-8
 
-# at other paths, Maven would compile again
-here=$root$PWD
+clone="/home/admin/Meine Entwürfe/reseat"
+here=$root$clone
 downloads=$HOME/.m2/repository
 mkdir -p "$root/usr/lib/jvm" "$root$downloads" "$here/target"
 cp -rL "$JAVA_HOME" "$root/usr/lib/jvm/jdk-25"
@@ -26,21 +30,42 @@ cp -rL "$(mvn -v | sed -n 's/^.*Maven home: //p')" "$root/opt/maven"
 cp -a "$downloads/." "$root$downloads/"
 git ls-files -z | xargs -0 cp -a --parents -t "$here"
 for made in classes test-classes maven-status; do [ ! -d "target/$made" ] || cp -a "target/$made" "$here/target/"; done
-chown -R 1000:1000 "$root$downloads" "$here"
-for path in "$PWD" "$downloads"; do
-    while [ "$path" != / ]; do chmod o+rx "$root$path"; path=$(dirname "$path"); done
+# with the old paths in its lists, Maven would compile again
+find "$here/target" -type f -path '*/maven-status/*' | while IFS= read -r list; do
+    text=$(< "$list")
+    text=${text//"$PWD/src/"/"$clone/src/"}
+    printf '%s\n' "${text//"$PWD/target/"/"$clone/target/"}" > "$list"
 done
+
+"$JAVA_HOME/bin/java" packaging/Listener.java > "$work/listener" &
+listener=$!
+until [ -s "$work/listener" ]; do
+    kill -0 $listener || fail "the listener does not start"
+    sleep 0.1
+done
+server=$(head -1 "$work/listener")
+personal=(HOME=/home/admin LANG=de_DE.UTF-8 TZ=America/Los_Angeles CI=true RESEAT_SECRET=personal
+    {VAULT,BAO}_{TOKEN,NAMESPACE}"=personal" {VAULT_ADDR,BAO_ADDR,HTTP_PROXY,HTTPS_PROXY}"=$server")
+echo personal > "$root/home/admin/.vault-token"
+mkdir "$root/etc/reseat"
+printf '%s\n' "address=$server" "proxy=$server" > "$root/etc/reseat/defaults.properties"
+
+chown -R 1000:1000 "$root$downloads" "$root/home/admin"
+path=$downloads
+while [ "$path" != / ]; do chmod o+rx "$root$path"; path=$(dirname "$path"); done
 say "a fresh system with a JDK and Maven"
 
 # maven USER ARGUMENTS
 maven() {
-    local user=$1 home=/root
+    local user=$1 variables=(HOME=/root LANG=C.UTF-8)
     shift
-    [ "$user" = 0 ] || home=/home/admin
-    inside setpriv --reuid "$user" --regid "$user" --clear-groups env -i HOME=$home LANG=C.UTF-8 \
+    [ "$user" = 0 ] || variables=("${personal[@]}")
+    inside setpriv --reuid "$user" --regid "$user" --clear-groups env -i "${variables[@]}" \
         JAVA_HOME=/usr/lib/jvm/jdk-25 PATH=/opt/maven/bin:/usr/lib/jvm/jdk-25/bin:/usr/bin:/bin \
-        sh -c 'cd "$0" && exec mvn -o -B "$@"' "$PWD" "-Dmaven.repo.local=$downloads" "$@" > "$work/maven.log" 2>&1 \
+        sh -c 'cd "$0" && exec mvn -o -B "$@"' "$clone" "-Dmaven.repo.local=$downloads" "$@" > "$work/maven.log" 2>&1 \
         || { grep -E 'ERROR|Tests run:.*Fail' "$work/maven.log" | tail -60; fail "mvn $*"; }
+    kill -0 $listener || fail "the listener has ended"
+    if tail -n +2 "$work/listener" | grep .; then fail "mvn $* has called the user's server or proxy"; fi
 }
 for user in 1000 0; do
     rm -rf "$here/target/tour"
@@ -54,3 +79,4 @@ sed -n '/^Skipped tests/,/^\[INFO\]/p' "$work/maven.log" | grep . || fail "nothi
 say "mvn test, user 1000: $(grep 'Tests run' "$work/maven.log" | tail -1)"
 maven 0 test '-Dtest=dev/reseat/app/**/*Test,dev/reseat/cli/*Test,dev/reseat/profile/**/*Test'
 say "mvn test, user 0: $(grep 'Tests run' "$work/maven.log" | tail -1)"
+say "the listener got no connection"

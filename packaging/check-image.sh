@@ -30,13 +30,17 @@ for other in $others; do found "other systems' files" "$(find "$image" -name "$o
 
 [ -e "$image/manual/guide.html" ] || found "the manual" "is missing"
 
-for path in "$PWD" "$JAVA_HOME" "$HOME/.m2" "$HOME/.cache" "${TMPDIR:-/tmp}/tmp."; do
+# the project's folder alone can be part of a class name, as /reseat and /app are
+for path in "$PWD"/{target,src/main,packaging} "$JAVA_HOME" "$HOME/.m2" "$HOME/.cache" "${TMPDIR:-/tmp}/tmp."; do
     found "the path $path of this machine" "$(grep -rlaF -- "$path" "$image" || true)"
 done
 found "what looks like a token" "$(grep -rlaE '\b(hvs|hvb|s)\.[A-Za-z0-9]{24,}\b' "$image" || true)"
 for variable in BAO_TOKEN VAULT_TOKEN; do
-    if [ -n "${!variable:-}" ]; then found "the value of $variable" "$(grep -rlaF -- "${!variable}" "$image" || true)"; fi
+    token=${!variable:-}
+    # every image has short words, such as a dev server's token "root"
+    if [ ${#token} -ge 16 ]; then found "the value of $variable" "$(grep -rlaF -- "$token" "$image" || true)"; fi
 done
+. packaging/isolate.sh
 
 found "core dumps, which would hold the token" "$(start "$image/bin/java" -XX:+PrintFlagsFinal -version 2> /dev/null \
     | grep 'CreateCoredumpOnCrash *= true' || true)"

@@ -5,6 +5,7 @@
 # An msi replaces an installed Reseat, so run this on Windows only on a build machine.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+. packaging/isolate.sh
 . packaging/java-25.sh
 . packaging/platform.sh
 fail() { echo "FAILED: $*" >&2; exit 1; }

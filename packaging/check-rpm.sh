@@ -3,6 +3,7 @@
 # root folder, a start and a tour from there, removal. Doesn't check if dnf or zypper find the dependencies.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+. packaging/isolate.sh
 rpm=$(readlink -f "$1")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

@@ -11,6 +11,7 @@
 # whose server doesn't answer
 set -euo pipefail
 cd "$(dirname "$0")/.."
+. packaging/isolate.sh
 runs=${1:-9}
 . packaging/java-25.sh
 work=$(mktemp -d)

@@ -16,7 +16,8 @@ skip() {
     exit 0
 }
 
-# make_system FOLDER [RELEASE]: creates the system, or prints why it failed. The release is this machine's by default.
+# make_system FOLDER [RELEASE [OPTION ...]]: creates the system, or prints why it failed. The release is this machine's by default.
+# The options are for debootstrap.
 make_system() {
     local root=$1 own release lines list mirror
     own=$(. /etc/os-release && echo "$VERSION_CODENAME")
@@ -29,7 +30,7 @@ make_system() {
     done
     mirror=$(awk -v r="$own" '$3 == r { print $2; exit }' <<< "$lines")
     [ -n "$mirror" ] || { echo "apt has no list of packages here (apt-get update)."; return 1; }
-    debootstrap --variant=minbase "$release" "$root" "$mirror" > "$root.log" 2>&1 \
+    debootstrap --variant=minbase "${@:3}" "$release" "$root" "$mirror" > "$root.log" 2>&1 \
         || { tail -5 "$root.log"; echo "debootstrap could not make a system."; return 1; }
     echo "${lines//" $own"/" $release"}" > "$root/etc/apt/sources.list"
     apt-config dump | grep -E '^Acquire::(http|https)::Proxy' > "$root/etc/apt/apt.conf.d/10proxy" || true

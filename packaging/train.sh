@@ -58,7 +58,7 @@ address=https://127.0.0.1:$(cat "$walk/port")
 data=(--data "$walk/data")
 if ! env -i "${kept[@]}" RESEAT_SECRET=none VAULT_ADDR="$address" VAULT_TOKEN=none VAULT_CACERT="$walk/ca.pem" \
     "$java" -XX:AOTCacheOutput="$image/lib/commands.aot" -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -Xlog:aot=off -Xlog:cds=off \
-    -Dreseat.train=true --module dev.reseat/dev.reseat.app.Main status --connection a "${data[@]}" + status "${data[@]}" \
+    -Dreseat.train=true -Dreseat.noDefaults=true --module dev.reseat/dev.reseat.app.Main status --connection a "${data[@]}" + status "${data[@]}" \
     + reload --due --practice --yes "${data[@]}" + history "${data[@]}" \
     + status --practice --json "${data[@]}" + status --practice "${data[@]}" >> "$walk/out" 2>&1; then
     cat "$walk/out"

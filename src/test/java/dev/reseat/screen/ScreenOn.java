@@ -8,13 +8,15 @@ import javafx.geometry.Rectangle2D;
 import javafx.scene.robot.Robot;
 import javafx.stage.Screen;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
 import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
 
 /// Switches the one screen on before the first test that needs it, and keeps a picture of it where a test failed.
-final class ScreenOn implements TestInstancePreConstructCallback, AfterTestExecutionCallback {
+final class ScreenOn
+        implements TestInstancePreConstructCallback, AfterTestExecutionCallback, AfterEachCallback {
     private static @Nullable VirtualScreen screen;
 
     /// Runs this early, because the fields of a test may need the toolkit.
@@ -31,6 +33,12 @@ final class ScreenOn implements TestInstancePreConstructCallback, AfterTestExecu
             screen = VirtualScreen.start();
             Toolkit.start();
         }
+    }
+
+    /// Closes the windows that a failed test or its setup has left open.
+    @Override
+    public void afterEach(ExtensionContext context) {
+        Toolkit.close();
     }
 
     @Override

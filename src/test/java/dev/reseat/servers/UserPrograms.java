@@ -13,7 +13,9 @@ import java.util.Map;
 /// The home of a test's user. Its `PATH` has only the programs that the test has put there, with the test's configuration.
 public record UserPrograms(Path home) {
     public Map<String, String> environment() {
-        return Map.of("HOME", home.toString(), "PATH", home.resolve("bin").toString());
+        // Without a locale, the JVM that answers ssh finds no classes in a folder beyond ASCII.
+        return Map.of(
+                "LANG", "C.UTF-8", "HOME", home.toString(), "PATH", home.resolve("bin").toString());
     }
 
     public Tunnels tunnels() {
