@@ -57,12 +57,25 @@ public final class WayBack {
             BitSet set = run.mountsSet(StepState::touched);
             for (int m = 0; m < plan.mounts().size(); m++) {
                 PlannedMount mount = plan.mounts().get(m);
-                if (mount.before() != null && mount.changes() && (run.touched(m) || set.get(m))) {
+                if (newVersion(plan, mount).isPresent() && (run.touched(m) || set.get(m))) {
                     moved.putIfAbsent(mount.path(), mount);
                 }
             }
         }
         return List.copyOf(moved.values());
+    }
+
+    /// Returns the version of the new build that a plan gives a mount. Where pins can't be read, only the chosen version tells.
+    private static Optional<String> newVersion(ReloadPlan plan, PlannedMount mount) {
+        return switch (mount.expectation()) {
+            case ExpectedBuild.Changes(var to) -> Optional.of(to.version());
+            case ExpectedBuild.Unknown _ ->
+                    mount.ran()
+                            .flatMap(ran ->
+                                    Optional.ofNullable(plan.choice().version())
+                                            .filter(chosen -> !chosen.equals(ran.version())));
+            case ExpectedBuild.SameBinary _, ExpectedBuild.Builtin _ -> Optional.empty();
+        };
     }
 
     /// Says why mounts that ran a plugin without a version have no way back, and what helps. Empty if there are none.
@@ -141,8 +154,9 @@ public final class WayBack {
         Map<String, To> pins = new HashMap<>();
         for (PlannedMount planned : moved(series)) {
             PluginBuild before = planned.before();
-            if (before != null && planned.expectation() instanceof ExpectedBuild.Changes(var to)) {
-                replaced.put(new Start(planned.plugin(), to.version()), before);
+            Optional<String> to = newVersion(plan, planned);
+            if (before != null && to.isPresent()) {
+                replaced.put(new Start(planned.plugin(), to.get()), before);
                 replaced.putIfAbsent(
                         new Start(planned.plugin(), planned.configuredVersion()), before);
                 Mount is = now.mount(planned.path()).map(Assessed::mount).orElse(null);

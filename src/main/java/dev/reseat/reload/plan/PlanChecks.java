@@ -8,6 +8,7 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RiskKind;
 import dev.reseat.reload.StartEvidence;
+import dev.reseat.reload.Step;
 import dev.reseat.reload.TokenUses;
 import dev.reseat.reload.advice.WayBack;
 import dev.reseat.reload.verdict.TestSentences;
@@ -125,6 +126,11 @@ final class PlanChecks {
                     Code.MAY_RELOAD,
                     "Your token may reload plugins. Policies can also limit parameters, which only the server"
                             + " checks.");
+        } else if (setsNewVersion()) {
+            found.stop(
+                    Code.LACKS_RIGHT,
+                    "Your token lacks update on %s, so this plan would set a version that it can’t reload. Use a token with that right."
+                            .formatted(Capabilities.RELOAD));
         } else {
             found.warn(
                     RiskKind.NO_EFFECT,
@@ -132,6 +138,12 @@ final class PlanChecks {
                     "Your token lacks update on %s, so the server will refuse the reload."
                             .formatted(Capabilities.RELOAD));
         }
+    }
+
+    /// A version that is only set starts unchecked at the next restart. Going back ends that risk, even without its reload.
+    private boolean setsNewVersion() {
+        return plan.choice().byBatch()
+                && plan.steps().stream().anyMatch(Step.SetVersion.class::isInstance);
     }
 
     private void token() {
