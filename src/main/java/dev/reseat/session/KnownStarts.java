@@ -1,6 +1,8 @@
 package dev.reseat.session;
 
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
 import dev.reseat.reload.rehearsal.TrialText;
@@ -96,6 +98,17 @@ final class KnownStarts {
         return rehearsed
                 .filter(r -> !r.running() && r.tried(plan))
                 .flatMap(RehearsedVersions::historyCheck);
+    }
+
+    /// Finds the nodes on which the newest rehearsal couldn't start the build that a change replaces.
+    synchronized List<PlannedNode> failedFirst(ReloadPlan plan, PluginChange change) {
+        PluginChange first =
+                new PluginChange(change.type(), change.plugin(), change.from(), change.from());
+        return rehearsed.filter(r -> r.countsFor(plan)).stream()
+                .flatMap(r -> r.result().trials().stream())
+                .filter(t -> t.fails() && t.change().startsAs(first))
+                .map(Trial::node)
+                .toList();
     }
 
     synchronized boolean rehearsing() {

@@ -15,6 +15,7 @@ import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.plan.Planner;
 import dev.reseat.reload.plan.PluginChange;
+import dev.reseat.reload.plan.RehearsalLimits;
 import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
@@ -450,6 +451,7 @@ public final class Session {
                 objectionToRehearsal(approval)
                         .or(() ->
                                 Rehearsal.objection(plan.traits())
+                                        .or(() -> failingFirstBuild(plan))
                                         .map(why -> new Refusal(Refusal.Code.STOPPED, why)));
         if (refusal.isPresent()) {
             return refusal;
@@ -473,6 +475,16 @@ public final class Session {
             publish.accept(starts.show(end.keeping(before.get()), false));
         }
         return Optional.empty();
+    }
+
+    /// Reads the history again, because a failure may be newer than the plan.
+    private Optional<String> failingFirstBuild(ReloadPlan plan) {
+        Assessment now = newest();
+        return RehearsalLimits.failingFirstBuild(
+                        plan,
+                        now.with(failures(now.snapshot())),
+                        change -> shared.starts().failedFirst(plan, change))
+                .map(RehearsalLimits::sentence);
     }
 
     /// Finds the earlier runs that an ended one repairs, continues or undoes. Blocks.

@@ -27,7 +27,7 @@ record EntryChecks(Assessment assessment, ReloadPlan plan, CheckList found) {
                 .known()
                 .ifPresent(catalog -> {
                     new LaunchChecks(assessment, catalog, found).move(plan);
-                    RehearsalLimits.check(plan, catalog, assessment.snapshot(), found);
+                    RehearsalLimits.check(plan, catalog, assessment, found);
                 });
     }
 

@@ -1,6 +1,7 @@
 package dev.reseat.reload.plan;
 
 import dev.reseat.reload.Check.Code;
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.answer.Part;
@@ -9,6 +10,7 @@ import dev.reseat.vault.plugins.EntrySource;
 import dev.reseat.vault.plugins.LaunchSettings;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginProgram;
+import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.TokenFacts;
@@ -30,7 +32,8 @@ public final class RehearsalLimits {
     private RehearsalLimits() {}
 
     /// Says why nothing of a plan can be rehearsed on a server that could.
-    static void check(ReloadPlan plan, Catalog catalog, ClusterSnapshot snapshot, CheckList found) {
+    static void check(ReloadPlan plan, Catalog catalog, Assessment now, CheckList found) {
+        ClusterSnapshot snapshot = now.snapshot();
         List<Node> nodes = snapshot.nodes().known().orElse(List.of());
         List<PluginChange> changes = PluginChange.of(plan);
         if (!plan.traits().rehearsable() || changes.isEmpty()) {
@@ -48,6 +51,7 @@ public final class RehearsalLimits {
                                     uncopied.apply(c)
                                             .or(() -> cannotBegin(c, plan))
                                             .or(() -> replaced(c, catalog, plan.traits())))
+                    .or(() -> failingFirstBuild(plan, now, _ -> List.of()))
                     .or(() -> limitedToken(plan, nodes, snapshot.token()))
                     .ifPresent(why -> found.note(Code.REHEARSAL_CANNOT_BEGIN, sentence(why)));
         }
@@ -62,7 +66,8 @@ public final class RehearsalLimits {
                 : Optional.empty();
     }
 
-    private static String sentence(String why) {
+    /// Turns one of the clauses here into a sentence.
+    public static String sentence(String why) {
         return "You can’t rehearse this, because " + why + ".";
     }
 
@@ -81,6 +86,28 @@ public final class RehearsalLimits {
                 .filter(m -> m.plugin().equals(change.plugin()) && change.from().equals(m.before()))
                 .findFirst()
                 .map(m -> m.path() + " is down on " + plan.nodes().getFirst().name());
+    }
+
+    /// Returns a clause if a temporary mount would begin with a build that is known to fail on a node.
+    ///
+    /// @param rehearsed finds the nodes on which the running build of a change has failed in a rehearsal
+    public static Optional<String> failingFirstBuild(
+            ReloadPlan plan, Assessment now, Function<PluginChange, List<PlannedNode>> rehearsed) {
+        if (!plan.traits().othersRunPlugins()) {
+            return Optional.empty();
+        }
+        for (PluginChange change : PluginChange.of(plan)) {
+            List<String> nodes = new FirstBuild(change, now).failsOn(rehearsed.apply(change));
+            if (!nodes.isEmpty() && cannotBegin(change, plan).isEmpty()) {
+                return Optional.of(
+                        "the temporary mount would begin with %s %s, which has failed on %s"
+                                .formatted(
+                                        change.plugin(),
+                                        change.from().label(),
+                                        Plurals.some(nodes)));
+            }
+        }
+        return Optional.empty();
     }
 
     /// Returns why a token with limited uses can't try a build, as a clause.
