@@ -65,6 +65,7 @@ final class Connector {
         this.offered =
                 new EnvironmentReader(
                         options.over(environment.variables()),
+                        environment.variables(),
                         folders.home(),
                         environment.defaults(),
                         folders.certificates());

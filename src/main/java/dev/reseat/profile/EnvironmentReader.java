@@ -29,6 +29,7 @@ public final class EnvironmentReader {
     private static final int LARGEST_TOKEN = 16 * 1024;
 
     private final Map<String, String> environment;
+    private final Map<String, String> ofHelper;
     private final Path home;
     private final Defaults defaults;
     private final Path certificateFolder;
@@ -37,6 +38,18 @@ public final class EnvironmentReader {
     /// @param certificateFolder a folder for certificates that only a variable has
     public EnvironmentReader(
             Map<String, String> environment, Path home, Defaults defaults, Path certificateFolder) {
+        this(environment, environment, home, defaults, certificateFolder);
+    }
+
+    /// @param environment has a command's options in place of their variables
+    /// @param ofHelper the unchanged variables, because a token helper can store tokens by them
+    public EnvironmentReader(
+            Map<String, String> environment,
+            Map<String, String> ofHelper,
+            Path home,
+            Defaults defaults,
+            Path certificateFolder) {
+        this.ofHelper = ofHelper;
         this.certificateFolder = certificateFolder;
         this.environment = environment;
         this.home = home;
@@ -59,7 +72,7 @@ public final class EnvironmentReader {
         Sourced<Token> token =
                 set == null ? null : new Sourced<>(new Token(set.value()), set.from());
         try {
-            helper = CliTokenHelper.find(environment, home);
+            helper = CliTokenHelper.find(ofHelper, home);
             // With a helper, the CLIs don't read the file, which may have another cluster's token.
             token = token != null || helper.isPresent() ? token : fileToken();
         } catch (IOException e) {

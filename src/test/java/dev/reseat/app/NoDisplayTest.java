@@ -1,6 +1,7 @@
 package dev.reseat.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.app.system.Display;
@@ -34,6 +35,23 @@ class NoDisplayTest {
         Path shown = folder.resolve("kdialog.text");
         Await.until("the dialog opens", () -> Files.exists(shown));
         assertTrue(Files.readString(shown).contains(beginning));
+    }
+
+    /// A tour begins with a line for each variable and token file that it can't use.
+    @Test
+    void thePracticeTourReadsNeitherVariablesNorTokenFile() throws Exception {
+        Files.writeString(folder.resolve(".vault-token"), "not a token");
+        Map<String, String> user = Map.of("HOME", folder.toString(), "VAULT_HEADERS", "{");
+        try (OwnProcess reseat =
+                new OwnProcess(user, "--tour", folder.resolve("tour").toString())) {
+            assertTrue(
+                    reseat.says(line -> {
+                        assertFalse(
+                                line.contains("VAULT_HEADERS") || line.contains(".vault-token"),
+                                line);
+                        return line.startsWith("Starting practice");
+                    }));
+        }
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -58,6 +59,21 @@ class CliTokenHelperTest {
             assertEquals(
                     "/opt/helper", CliTokenHelper.find(Map.of(), home).orElseThrow().command());
         }
+    }
+
+    @Test
+    void itGetsExactlyTheUsersVariables() throws IOException {
+        var _ = helper("echo \"$BAO_NAMESPACE-${HOME:-none}\"");
+        EnvironmentReader reader =
+                new EnvironmentReader(
+                        Map.of("BAO_NAMESPACE", "option"),
+                        Map.of("BAO_NAMESPACE", "shell"),
+                        home,
+                        Defaults.NONE,
+                        home);
+
+        assertEquals(
+                "shell-none", Objects.requireNonNull(reader.read().helper()).get(SERVER).reveal());
     }
 
     @Test
