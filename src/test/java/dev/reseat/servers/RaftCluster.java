@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Three `bao` or `vault` nodes on loopback with raft storage, each with its own folder, plugin directory and audit file. One key
+/// Three or more `bao` or `vault` nodes on loopback with raft storage, each with its own folder, plugin directory and audit file. One key
 /// unseals every node. From OpenBao 2.5 the standbys answer reads themselves and run their own plugin processes. Those of Vault forward
 /// everything and run none.
 ///
@@ -50,12 +50,12 @@ public final class RaftCluster implements AutoCloseable {
     /// Starts a cluster whose nodes announce the addresses of relays, which can damage answers, and delay raft on its way
     /// to the last node.
     public static RaftCluster relayed(String name, ServerBinary binary) {
-        return relayed(name, binary, "");
+        return relayed(name, binary, "", NODES);
     }
 
-    /// Starts such a cluster with more lines in each node's configuration.
-    public static RaftCluster relayed(String name, ServerBinary binary, String extra) {
-        return start(name, binary, extra, Layout.RELAYED);
+    /// Starts such a cluster of `size` nodes, with more lines in each node's configuration.
+    public static RaftCluster relayed(String name, ServerBinary binary, String extra, int size) {
+        return start(name, binary, extra, Layout.RELAYED, size);
     }
 
     /// The way by which clients reach the nodes. A test's own requests always go to a plain listener.
@@ -79,9 +79,14 @@ public final class RaftCluster implements AutoCloseable {
     }
 
     static RaftCluster start(String name, ServerBinary binary, String extra, Layout layout) {
+        return start(name, binary, extra, layout, NODES);
+    }
+
+    private static RaftCluster start(
+            String name, ServerBinary binary, String extra, Layout layout, int size) {
         for (int tries = 1; ; tries++) {
             ServerFolder folder = ServerFolder.fresh(name);
-            List<ServerNode> nodes = prepared(folder, binary, extra, layout);
+            List<ServerNode> nodes = prepared(folder, binary, extra, layout, size);
             try {
                 return started(folder, nodes);
             } catch (IllegalStateException | AssertionError failed) {
@@ -95,9 +100,9 @@ public final class RaftCluster implements AutoCloseable {
     }
 
     private static List<ServerNode> prepared(
-            ServerFolder folder, ServerBinary binary, String extra, Layout layout) {
-        List<Integer> ports = LoopbackPorts.free(2 * NODES);
-        return IntStream.range(0, NODES)
+            ServerFolder folder, ServerBinary binary, String extra, Layout layout, int size) {
+        List<Integer> ports = LoopbackPorts.free(2 * size);
+        return IntStream.range(0, size)
                 .mapToObj(i -> prepared(folder, binary, extra, layout, ports, i))
                 .toList();
     }
@@ -173,10 +178,10 @@ public final class RaftCluster implements AutoCloseable {
                         Map.of("server_stabilization_time", "200ms"))
                 .ok();
         // The others join at their first attempt, which would fail before the first node leads.
-        List<ServerNode> others = nodes.subList(1, NODES);
+        List<ServerNode> others = nodes.subList(1, nodes.size());
         others.forEach(ServerNode::start);
         others.parallelStream().forEach(cluster::unseal);
-        Await.until("all nodes vote", LIMIT, () -> cluster.voters() == NODES);
+        Await.until("all nodes vote", LIMIT, () -> cluster.voters() == nodes.size());
         return cluster;
     }
 
@@ -201,7 +206,7 @@ public final class RaftCluster implements AutoCloseable {
         return nodes;
     }
 
-    /// Node 1, 2 or 3.
+    /// The node with this number, from 1.
     public ServerNode node(int number) {
         return nodes.get(number - 1);
     }
@@ -345,14 +350,25 @@ public final class RaftCluster implements AutoCloseable {
 
     /// Starts and unseals each node that needs it, and waits until they are a complete cluster.
     public void revive() {
+        restart();
+        settled();
+    }
+
+    /// Starts and unseals each node that needs it. Doesn't wait for them to serve, which takes a quorum.
+    public void restart() {
         for (ServerNode node : nodes) {
             if (!node.running()) {
-                start(node);
-            } else if (node.api().health() == 503) {
-                unseal(node);
+                node.start();
+            }
+            if (node.api().health() == 503) {
+                secrets.unseal(node, LIMIT);
             }
         }
-        settled();
+    }
+
+    /// Returns true if most nodes run and are unsealed.
+    public boolean hasQuorum() {
+        return nodes.stream().filter(n -> n.running() && unsealed(n)).count() > nodes.size() / 2;
     }
 
     /// Waits until the running nodes are a complete cluster again. Each then answers, on OpenBao for itself, and the active

@@ -32,7 +32,7 @@ public final class ServerNode {
     private final List<String> arguments;
     private final @Nullable Relays relays;
     private final @Nullable Host host;
-    private @Nullable ServerProcess process;
+    private volatile @Nullable ServerProcess process;
 
     /// A machine or pod of its own, which clients can't dial.
     ///
@@ -140,7 +140,13 @@ public final class ServerNode {
     }
 
     public boolean running() {
-        return process != null && process.alive();
+        ServerProcess now = process;
+        return now != null && now.alive();
+    }
+
+    /// Returns true if its process has ended although no test stopped it.
+    public boolean crashed() {
+        return process != null && !process.alive();
     }
 
     /// Process ids of the running plugins that it has started.

@@ -13,9 +13,11 @@ import dev.reseat.truth.Truth.Spot;
 import dev.reseat.truth.Truth.State;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -37,14 +39,15 @@ final class AdviceLoop {
     private final boolean mends;
     private final List<String> taken = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
+    private final Set<Limit> limits = EnumSet.noneOf(Limit.class);
     private final StringBuilder printed = new StringBuilder();
 
     /// What came of the advice.
     ///
     /// @param taken the kinds of the steps, and how it ended; empty after a good verdict
     /// @param printed all that the commands said
-    record Followed(List<String> taken, List<String> problems, String printed) {
-        static final Followed NONE = new Followed(List.of(), List.of(), "");
+    record Followed(List<String> taken, List<String> problems, Set<Limit> limits, String printed) {
+        static final Followed NONE = new Followed(List.of(), List.of(), Set.of(), "");
     }
 
     /// @param folder holds the history with the run
@@ -131,7 +134,7 @@ final class AdviceLoop {
         if (!asked) {
             wrong.forEach(w -> problems.add("after the advice, " + w));
         }
-        return new Followed(taken, problems, printed.toString());
+        return new Followed(taken, problems, limits, printed.toString());
     }
 
     private static boolean lostAnswer(ReloadRun run) {
@@ -142,14 +145,15 @@ final class AdviceLoop {
 
     private static List<Spot> broken(Truth truth) {
         return truth.all().keySet().stream()
-                .filter(spot -> !works(truth.at(spot)) && !(truth.at(spot) instanceof State.NoWord))
+                .filter(spot ->
+                        !truth.at(spot).works() && !(truth.at(spot) instanceof State.NoWord))
                 .toList();
     }
 
     /// After two faults, the status names each mount that doesn't work, and none after a success.
     private void status(String after, Truth now, boolean succeeded) {
         Scenario scenario = played.scenario();
-        if (!(scenario.fault() instanceof Fault.TwoFaults)) {
+        if (!(scenario.fault() instanceof Fault.TwoFaults) || !now.quorum()) {
             return;
         }
         String namespace = scenario.first().namespace();
@@ -225,27 +229,30 @@ final class AdviceLoop {
             Map<String, String> unsavedBefore,
             Truth after,
             Map<String, String> unsaved) {
+        if (before.quorum() && !after.quorum()) {
+            problems.add(kind + " cost the quorum");
+        }
         broken(after).stream()
-                .filter(spot -> works(before.at(spot)) && !unsavedBefore.containsKey(spot.mount()))
+                .filter(spot -> before.at(spot).works() && !unsavedBefore.containsKey(spot.mount()))
                 .forEach(spot ->
                         problems.add("%s took %s down: %s".formatted(kind, spot, after.at(spot))));
         Function<String, Spot> atActive = m -> new Spot(Truth.place(cluster, cluster.active()), m);
         unsaved.keySet().stream()
-                .filter(m -> !unsavedBefore.containsKey(m) && works(before.at(atActive.apply(m))))
+                .filter(m -> !unsavedBefore.containsKey(m) && before.at(atActive.apply(m)).works())
                 .forEach(m -> problems.add("since %s, %s can't save".formatted(kind, m)));
-    }
-
-    private static boolean works(State state) {
-        return state instanceof State.Alive alive && alive.info().initialised();
     }
 
     /// Lists what is dead or can't save, and the planned mounts that aren't set to what they run.
     private List<String> wrong(Truth now, Map<String, String> unsaved) {
+        if (!now.quorum()) {
+            return List.of("the quorum is lost");
+        }
         List<String> wrong = new ArrayList<>();
+        now.crashed().forEach(node -> wrong.add(node + " has crashed"));
         ReloadRun run = played.run();
         List<String> planned =
                 IntStream.range(0, run.plan().mounts().size()).mapToObj(played::location).toList();
-        String active = Truth.place(cluster, cluster.active());
+
         now.all()
                 .forEach((spot, state) -> {
                     // Another administrator may have removed it.
@@ -256,10 +263,9 @@ final class AdviceLoop {
                     if (state.dead() && !removed && !foreign) {
                         wrong.add(spot + " is " + state);
                     }
-                    // A standby shows that only in its log.
-                    if (state instanceof State.Alive
-                            && !works(state)
-                            && spot.node().equals(active)) {
+                    if (state.uninitialised() && played.globalHides(spot.node())) {
+                        limits.add(Limit.GLOBAL_HIDES_INITIALISATION);
+                    } else if (state.uninitialised()) {
                         wrong.add(spot + " is " + state);
                     }
                 });

@@ -12,6 +12,7 @@ import dev.reseat.servers.ServerApi;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.NodeRole;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -22,6 +23,7 @@ final class BuiltinRound {
     static void play(Laboratory laboratory, long seed, Summary summary) {
         RaftCluster cluster = laboratory.cluster();
         String path = "pki-" + seed;
+        List<String> problems = new ArrayList<>();
         try {
             cluster.setUp().mountBuiltin(path, "pki");
             ServerApi api = cluster.api();
@@ -45,13 +47,18 @@ final class BuiltinRound {
                                                         && p.node().role() == NodeRole.ACTIVE));
                 summary.addBuiltin(run);
                 if (wrong) {
-                    summary.addBroken("seed " + seed + ": a builtin is verified without a restart");
+                    problems.add("verified without a restart");
                 }
             }
             api.delete("sys/mounts/" + path).ok();
         } catch (RuntimeException | AssertionError e) {
-            summary.addBroken("seed " + seed + ": the builtin could not be played: " + e);
+            problems.add("could not be played: " + e);
         }
+        summary.addRound(
+                seed,
+                problems,
+                "%4d  builtin | %s"
+                        .formatted(seed, problems.isEmpty() ? Outcome.RIGHT.label() : problems));
     }
 
     private static String tidy(ServerApi api, String path) {

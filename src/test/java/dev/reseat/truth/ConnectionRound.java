@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -60,8 +61,7 @@ final class ConnectionRound {
         }
         String lines = round.lines();
         Report.write(round.file(), lines + "\n\n" + round.printed);
-        summary.addConnections(lines, round.problems.isEmpty());
-        System.out.println(lines);
+        summary.addRound(scenario.seed(), round.problems, lines);
         laboratory.clear(round::unmount);
     }
 
@@ -304,9 +304,7 @@ final class ConnectionRound {
                                         laboratory.version(),
                                         scenario.label(),
                                         String.join(", ", taken),
-                                        problems.isEmpty()
-                                                ? "ok"
-                                                : problems.size() + " disagreements"));
+                                        Outcome.of(problems, Set.of()).label()));
         problems.forEach(p -> lines.append("\n    connections: ").append(p));
         return lines + (problems.isEmpty() ? "" : "\n    all of it: " + file());
     }

@@ -12,6 +12,9 @@ sealed interface Fault {
     /// @param millis how long a slow one takes to start
     record BadProgram(Who who, Harm harm, int millis) implements Fault {}
 
+    /// The program that the moved mounts start next works only on the active node.
+    record StandbysFail(Harm harm) implements Fault {}
+
     /// A node is hit while a request is out.
     ///
     /// @param millis how long after the first request was sent
@@ -132,7 +135,9 @@ sealed interface Fault {
         SLOW_TO_START,
         EXITS_AT_START,
         FAILS_TO_SET_UP,
-        FAILS_TO_INITIALISE
+        FAILS_TO_INITIALISE,
+        /// Its initialization always writes, which only the active node can.
+        WRITES_AT_START
     }
 
     /// What happens to a node.
@@ -180,6 +185,15 @@ sealed interface Fault {
                 || (this instanceof Lags(_, var lag) && lag == Lag.RELOADED_THEN_FAILS)
                 || (this instanceof BadNode(var who, var blow, _)
                         && (who == Who.ACTIVE || blow == Blow.PAUSED));
+    }
+
+    default boolean standbysLackProgram() {
+        return switch (this) {
+            case LeadMoves(_, var fileMissing, _) -> fileMissing;
+            case Frozen(var fileMissing, _) -> fileMissing;
+            case CutOff(var cut, _) -> cut == Cut.LEAD_MOVES;
+            default -> false;
+        };
     }
 
     /// How many reload requests others send.
@@ -230,6 +244,7 @@ sealed interface Fault {
                     "second run, program " + words(harm) + (mended ? " no more" : " again");
             case TwoFaults(var harm, var sequel) ->
                     "program " + words(harm) + " on all nodes, then " + words(sequel);
+            case StandbysFail(var harm) -> "program " + words(harm) + " on all standbys";
             case CutOff(var cut, _) -> "cut off: " + words(cut);
             case Pinned(var version) -> "pinned to " + version;
             case DeadAtUnsealing(var revived) ->

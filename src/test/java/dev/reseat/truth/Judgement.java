@@ -1,46 +1,28 @@
 package dev.reseat.truth;
 
-import dev.reseat.reload.state.Cells;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Set;
 
-/// How far Reseat's words about one run hold.
+/// The comparison of Reseat's words about one run with the truth.
 ///
-/// @param verdict what was said and did not happen, or happened and was not said
-/// @param prediction what happened and was not announced, or was announced and did not happen
-/// @param advice what went wrong for somebody who followed the recommended steps
-/// @param hidden what is wrong with praised mounts and no server interface shows: one that serves uninitialised (standbys of
-///     OpenBao 2.7, without logs), or can't save since a repair that Reseat never saw (Vault). It counts in neither figure.
-/// @param cells how many cells had to be decided
-/// @param unseen how many of them stayed *unknown*, which claims nothing
-record Judgement(
-        List<String> verdict,
-        List<String> prediction,
-        List<String> advice,
-        List<String> hidden,
-        long cells,
-        long unseen) {
-    /// Compares what was said with the truth.
+/// @param disagreements each begins with the kind of rule that it breaks
+record Judgement(List<String> disagreements, Set<Limit> limits) {
     static Judgement of(Played played) {
-        Cells.Counts counts = played.run().cells().counts();
-        long all = (long) played.plan().mounts().size() * played.plan().nodes().size();
-        VerdictRules verdict = new VerdictRules(played);
-        return new Judgement(
-                Stream.of(
-                                verdict.problems(),
-                                new EvidenceRules(played).problems(),
-                                played.forgotten())
-                        .flatMap(List::stream)
-                        .toList(),
-                new PredictionRules(played).problems(),
-                played.advice().problems(),
-                verdict.hidden(),
-                all,
-                counts.unknown());
+        Set<Limit> limits = EnumSet.noneOf(Limit.class);
+        limits.addAll(played.advice().limits());
+        List<String> all = new ArrayList<>();
+        new HarmRules(played, limits).problems().forEach(p -> all.add("harm: " + p));
+        new VerdictRules(played, limits).problems().forEach(p -> all.add("verdict: " + p));
+        new EvidenceRules(played).problems().forEach(p -> all.add("evidence: " + p));
+        played.forgotten().forEach(p -> all.add("memory: " + p));
+        new PredictionRules(played).problems().forEach(p -> all.add("prediction: " + p));
+        played.advice().problems().forEach(p -> all.add("advice: " + p));
+        return new Judgement(all, limits);
     }
 
-    /// Whether all of it holds.
-    boolean ok() {
-        return verdict.isEmpty() && prediction.isEmpty() && advice.isEmpty();
+    Outcome outcome() {
+        return Outcome.of(disagreements, limits);
     }
 }

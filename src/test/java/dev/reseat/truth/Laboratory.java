@@ -41,39 +41,30 @@ final class Laboratory implements AutoCloseable {
 
     private final ServerBinary binary;
     private final Set<PluginFile> changed = new HashSet<>();
-    private final boolean forwards;
-    private final boolean logs;
-    private final String configuration;
+    private final Set<Option> options;
     private RaftCluster cluster;
     private @Nullable PodCluster pods;
     private boolean worn;
 
-    private Laboratory(ServerBinary binary, boolean forwards, boolean logs, String configuration) {
-        this.configuration = configuration;
-        this.logs = logs;
+    private Laboratory(ServerBinary binary, Set<Option> options) {
         this.binary = binary;
-        this.forwards = forwards;
+        this.options = options;
         this.cluster = fresh();
     }
 
     /// Starts a cluster of one version; takes about 20 s.
     ///
     /// @param version of OpenBao, or of Vault with its name: `2.7.2`, `vault-2.0.1`
-    /// @param forwards true for pods that Reseat reaches through the real kubectl
-    /// @param logs true if Reseat reads the nodes' logs
-    /// @param configuration more lines for each node that isn't a pod
-    static Laboratory start(String version, boolean forwards, boolean logs, String configuration) {
+    static Laboratory start(String version, Set<Option> options) {
         return new Laboratory(
                 version.startsWith(VAULT)
                         ? VaultBinary.version(version.substring(VAULT.length()))
                         : BaoBinary.version(version),
-                forwards,
-                logs,
-                configuration);
+                options);
     }
 
     boolean logs() {
-        return logs;
+        return options.contains(Option.LOGS);
     }
 
     Product product() {
@@ -82,9 +73,14 @@ final class Laboratory implements AutoCloseable {
 
     private RaftCluster fresh() {
         String name = "truth-" + version(binary);
-        pods = forwards ? PodCluster.relayed(name + "-pods", binary) : null;
+        String more = options.contains(Option.LISTENERS) ? RaftCluster.FORWARD_PLAIN_REQUESTS : "";
+        int size = options.contains(Option.FIVE) ? 5 : 3;
+        pods =
+                options.contains(Option.FORWARDS)
+                        ? PodCluster.relayed(name + "-pods", binary)
+                        : null;
         RaftCluster fresh =
-                pods == null ? RaftCluster.relayed(name, binary, configuration) : pods.raft();
+                pods == null ? RaftCluster.relayed(name, binary, more, size) : pods.raft();
         ServerSetUp setUp = fresh.setUp();
         fresh.install(LabPlugin.all().toArray(PluginFile[]::new));
         if (binary.product() == Product.OPENBAO) {
@@ -110,7 +106,7 @@ final class Laboratory implements AutoCloseable {
     Operator signIn(ServerNode node, Namespace namespace, String token) {
         Operator operator = connect(node, namespace, token);
         operator.identify();
-        operator.cluster().allowLogs(logs);
+        operator.cluster().allowLogs(logs());
         return operator;
     }
 
@@ -162,7 +158,7 @@ final class Laboratory implements AutoCloseable {
 
     /// The address by which Reseat knows a node.
     String asked(ServerNode node) {
-        return forwards
+        return pods != null
                 ? "http://%s.%s.pod:8200".formatted(node.hostName(), KubeStandIn.NAMESPACE)
                 : node.announced().toString();
     }
@@ -193,6 +189,9 @@ final class Laboratory implements AutoCloseable {
         }
         steady(scenario.mounts());
         for (LabMount mount : scenario.mounts()) {
+            if (scenario.migrates()) {
+                root.put(mount.location() + "put/schema", Map.of("v", mount.running())).ok();
+            }
             if (!mount.next().equals(mount.running()) && !scenario.moves(mount)) {
                 in(root, mount).tune(mount.path(), mount.next());
             }
@@ -280,7 +279,9 @@ final class Laboratory implements AutoCloseable {
                                     .nextProgram()
                                     .equals(program);
             for (ServerNode node : cluster.nodes()) {
-                program.unsteer(node.pluginDirectory());
+                if (program.equals(scenario.first().nextProgram())) {
+                    program.steer(node.pluginDirectory(), scenario.healthy());
+                }
                 if (rebuilt) {
                     program.installAlteredInto(node.pluginDirectory());
                 } else {
@@ -301,7 +302,7 @@ final class Laboratory implements AutoCloseable {
     }
 
     void clear(Runnable unmount) {
-        if (!worn) {
+        if (!worn && cluster.hasQuorum()) {
             try {
                 mend();
                 unmount.run();

@@ -1,7 +1,9 @@
 package dev.reseat.truth;
 
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.truth.Truth.Spot;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A scenario that was played: what Reseat announced and said, and what was true.
 ///
@@ -27,6 +30,7 @@ import java.util.stream.Collectors;
 /// @param set the versions that were set during the run, by anybody, by the mounts' locations
 /// @param cannotSave mounts that answer at the active node and fail to write, with its words
 /// @param arrived how many reload requests reached the servers
+/// @param saved the writes of the scenario's client until then
 record Played(
         String version,
         Scenario scenario,
@@ -45,6 +49,7 @@ record Played(
         Map<String, String> set,
         Map<String, String> cannotSave,
         int arrived,
+        int saved,
         AdviceLoop.Followed advice) {
     /// How long before its verdict Reseat asks who leads, on a busy machine.
     private static final Duration LAST_LOOK = Duration.ofMillis(500);
@@ -68,6 +73,7 @@ record Played(
                 set,
                 cannotSave,
                 arrived,
+                saved,
                 followed);
     }
 
@@ -99,14 +105,56 @@ record Played(
                         .anyMatch(name -> nodeCalled(name).equals(place));
     }
 
-    /// Returns true if a failed initialization at a column has left a sign that Reseat could see: an answer, or a line of its log.
-    boolean showsInitialisation(ReloadEvent.CellRef place) {
-        return plan().askedNode(plan().steps().get(run.stepOf(place))) == place.node()
-                || (logs
+    /// Returns true if the administrator has asked for Global. A default that falls back to it excuses nothing.
+    boolean explicitGlobal() {
+        return scenario.reach() == Reach.GLOBAL && global();
+    }
+
+    boolean global() {
+        return plan().choice().scope() == ReloadScope.GLOBAL;
+    }
+
+    /// Returns true if a failed initialization at a place leaves no sign, because an explicit Global reached it and no log was read.
+    boolean globalHides(String place) {
+        boolean logged =
+                logs
                         && events.stream()
                                 .noneMatch(e ->
                                         e instanceof ReloadEvent.LogMissed m
-                                                && m.node() == place.node()));
+                                                && nodeAt(m.node()).equals(place));
+        return explicitGlobal() && !place.equals(active) && !logged;
+    }
+
+    /// Returns true if the fault keeps the program from starting at a node.
+    boolean programFailsOn(String node) {
+        boolean hit = node.equals(where);
+        return switch (scenario.fault()) {
+            case Fault.BadProgram(_, var harm, _) -> hit && harm != Fault.Harm.SLOW_TO_START;
+            case Fault.Unreachable(_, var fileMissing, _) -> hit && fileMissing;
+            case Fault.Lags(_, var lag) -> hit && lag != Fault.Lag.HARMLESS;
+            case Fault.TwoFaults _ -> true;
+            case Fault.StandbysFail _ -> !node.equals(active);
+            default -> scenario.fault().standbysLackProgram() && !node.equals(active);
+        };
+    }
+
+    /// The mounts that the run calls down or failed, within its plan and outside.
+    Set<Spot> toldBad() {
+        Stream<Spot> planned =
+                run.placedCells()
+                        .filter(p -> p.cell().state().bad())
+                        .map(p -> spot(p.place().mount(), p.place().node()));
+        return Stream.concat(planned, run.otherMounts().down().stream().map(this::spot))
+                .collect(Collectors.toSet());
+    }
+
+    /// The real nodes that a text names.
+    List<String> nodesIn(String text) {
+        return plan().nodes().stream()
+                .map(PlannedNode::name)
+                .filter(text::contains)
+                .map(this::nodeCalled)
+                .toList();
     }
 
     /// Locations of the mounts that Reseat calls set to a version that they don't run.
@@ -124,6 +172,12 @@ record Played(
     /// The real place of a cell.
     Spot spot(int mount, int node) {
         return new Spot(nodeAt(node), location(mount));
+    }
+
+    Spot spot(ReloadEvent.DownMount other) {
+        return new Spot(
+                nodeCalled(other.node()),
+                location(other.mount().namespace().path(), other.mount().path().value()));
     }
 
     /// The real node of a column.

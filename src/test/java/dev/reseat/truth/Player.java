@@ -8,7 +8,6 @@ import dev.reseat.real.fixtures.WallClock;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.execute.CrashRecovery;
@@ -21,13 +20,12 @@ import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.Reply;
 import dev.reseat.servers.ServerApi;
 import dev.reseat.servers.ServerNode;
+import dev.reseat.session.Scope;
 import dev.reseat.session.StartResult;
 import dev.reseat.vault.address.Namespace;
-import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
-import dev.reseat.vault.snapshot.Node;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,12 +68,16 @@ final class Player {
         this.cluster = laboratory.cluster();
     }
 
-    /// Says that the lead moved without a fault, as on a machine that is too busy for heartbeats.
-    private static final class Disturbed extends IllegalStateException {
+    /// Says that the laboratory failed without Reseat, as on a machine that is too busy for heartbeats.
+    static final class Disturbed extends IllegalStateException {
         private static final long serialVersionUID = 1;
 
         Disturbed(ServerNode node) {
             super(node.name() + " lost its lead without a fault");
+        }
+
+        Disturbed(Throwable setUp) {
+            super(setUp);
         }
     }
 
@@ -83,7 +85,7 @@ final class Player {
     static Played play(Laboratory laboratory, Scenario scenario) {
         for (int tries = 1; ; tries++) {
             try {
-                laboratory.prepare(scenario);
+                prepare(laboratory, scenario);
                 return new Player(laboratory, scenario).play();
             } catch (Disturbed e) {
                 System.out.println("  seed " + scenario.seed() + " again: " + e.getMessage());
@@ -96,11 +98,21 @@ final class Player {
         }
     }
 
+    private static void prepare(Laboratory laboratory, Scenario scenario) {
+        try {
+            laboratory.prepare(scenario);
+            Trouble.beforeThePlan(laboratory, scenario);
+        } catch (RuntimeException | AssertionError e) {
+            laboratory.wearsOut();
+            throw new Disturbed(e);
+        }
+    }
+
     private Played play() {
-        Trouble.beforeThePlan(laboratory, scenario);
         ServerNode active = cluster.active();
         Trouble trouble = new Trouble(laboratory, scenario);
         try (Journal journal = journal();
+                Client client = new Client(cluster, scenario);
                 Operator operator =
                         laboratory.signIn(
                                 active,
@@ -146,7 +158,9 @@ final class Player {
                     memory.mended(run);
                 }
             }
-            if (!scenario.fault().restartsPlugins() && active.ledUntil().isAfter(before.at())) {
+            if (settled.quorum()
+                    && !scenario.fault().restartsPlugins()
+                    && active.ledUntil().isAfter(before.at())) {
                 throw new Disturbed(active);
             }
             Played played =
@@ -165,10 +179,11 @@ final class Player {
                             before,
                             atOnce,
                             settled,
-                            changedSince(setBefore),
+                            settled.quorum() ? changedSince(setBefore) : Map.of(),
                             cannotSave(settled),
                             arrived(audited)
                                     - (plan.sendable() ? scenario.fault().otherReloads() : 0),
+                            client.saved(),
                             AdviceLoop.Followed.NONE);
             return played.with(
                     new AdviceLoop(laboratory, played, folder, this::settled, this::cannotSave)
@@ -188,7 +203,7 @@ final class Player {
             Operator operator, ReloadPlan first, Journal journal, ServerNode active) {
         operator.remember(journal);
         ReloadRun failed = ended(operator.start(first, journal, _ -> {}));
-        if (active.ledUntil().isAfter(begun)) {
+        if (cluster.hasQuorum() && active.ledUntil().isAfter(begun)) {
             throw new Disturbed(active);
         }
         memory.status("the first run", failed, operator.status());
@@ -289,7 +304,6 @@ final class Player {
         return cluster.nodes().stream().collect(Collectors.toMap(n -> n, n -> n.audit().size()));
     }
 
-    /// Plans as the window does, which offers cluster-wide reloads only where the server does them.
     private ReloadPlan plan(Operator operator) {
         LabMount first = scenario.first();
         PluginType type = first.plugin() == LabPlugin.AUTH ? PluginType.AUTH : PluginType.SECRET;
@@ -302,12 +316,14 @@ final class Player {
                                         .map(MountPath::new)
                                         .toList());
         ClusterSnapshot snapshot = operator.read();
-        List<NodeAddress> nodes =
-                scenario.nodeByNode()
-                        ? snapshot.nodes().known().orElseThrow().stream().map(Node::asked).toList()
-                        : List.of();
-        ReloadScope scope = snapshot.traits().offersGlobal() ? scenario.scope() : ReloadScope.LOCAL;
-        ReloadChoice choice = new ReloadChoice(target, scope, scenario.pace(), nodes, null);
+        Scope scope = scenario.reach().scope(snapshot);
+        ReloadChoice choice =
+                new ReloadChoice(
+                        target,
+                        scope.field(),
+                        scenario.pace(),
+                        scope.nodes(List.of(), snapshot),
+                        null);
         return operator.plan(scenario.move() ? Plans.moving(choice, LabPlugin.NEW) : choice);
     }
 
@@ -317,7 +333,7 @@ final class Player {
         }
         long end = System.nanoTime() + SPEAKS.toNanos();
         Truth now = truth();
-        while (now.unsure() && !sealed() && System.nanoTime() < end) {
+        while (now.unsure() && now.quorum() && !sealed() && System.nanoTime() < end) {
             new WallClock().pause(Duration.ofMillis(500));
             now = truth();
         }
@@ -333,7 +349,9 @@ final class Player {
     /// write. On 2.7.2 a write can crash a standby's whole server: one that has the mount without a
     /// backend, dead or while it restarts its core (nil pointer in `Router.Invalidate`).
     private Map<String, String> cannotSave(Truth truth) {
-        if (laboratory.product() == Product.OPENBAO && !laboratory.version().startsWith("2.6.")) {
+        if (!truth.quorum()
+                || (laboratory.product() == Product.OPENBAO
+                        && !laboratory.version().startsWith("2.6."))) {
             return Map.of();
         }
         ServerNode active = cluster.active();

@@ -69,7 +69,7 @@ final class PredictionRules {
             }
             for (int mount : step.mounts()) {
                 for (int node = 0; node < plan.nodes().size(); node++) {
-                    if (plan.everywhere() || node == plan.askedNode(step)) {
+                    if (played.global() || node == plan.askedNode(step)) {
                         promised.add(played.spot(mount, node));
                     }
                 }
@@ -83,28 +83,15 @@ final class PredictionRules {
         ServerTraits.Hazards hazards = plan.traits().hazards();
         boolean standby = !node.equals(played.active());
         boolean touched = played.run().steps().stream().anyMatch(StepState::touched);
-        boolean failed = hazards.failureRestartsNode() && plan.everywhere() && failedAt(node);
+        boolean failed = hazards.failureRestartsNode() && played.global() && failedAt(node);
         return standby && touched && (hazards.localSpreads() || failed);
     }
 
     /// Whether a reload failed at a node: something is dead or uninitialised there, or can't start.
     private boolean failedAt(String node) {
-        boolean badProgram =
-                played.scenario().fault() instanceof Fault.BadProgram(_, var harm, _)
-                        && harm != Fault.Harm.SLOW_TO_START
-                        && node.equals(played.where());
-        boolean lacks =
-                played.scenario().fault() instanceof Fault.Unreachable(_, var fileMissing, _)
-                        && fileMissing
-                        && node.equals(played.where());
-        boolean late =
-                played.scenario().fault() instanceof Fault.Lags(_, var lag)
-                        && lag != Fault.Lag.HARMLESS
-                        && node.equals(played.where());
-        return badProgram
-                || played.scenario().fault() instanceof Fault.TwoFaults
-                || late
-                || lacks
+        // A standby fails if it begins before the active node has migrated.
+        return played.programFailsOn(node)
+                || played.scenario().migrates()
                 || played.settled().diedSince(played.before()).stream()
                         .anyMatch(spot -> spot.node().equals(node));
     }

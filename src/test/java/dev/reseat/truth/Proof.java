@@ -1,7 +1,9 @@
 package dev.reseat.truth;
 
-import dev.reseat.servers.RaftCluster;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -13,39 +15,42 @@ import java.util.stream.Stream;
 public final class Proof {
     private Proof() {}
 
-    /// Plays and prints; ends normally whatever the figures are.
+    /// Plays and prints. Ends with 1 if a run is wrong, or if none is right.
     ///
-    /// @param args version, first seed, last seed, `forwards` to go through kubectl, `logs` for restarts that only
-    ///     logs can verify, and `listeners` for standbys that forward plain requests; all may come as one argument
+    /// @param args version, first seed, last seed, and any [Option] in lower case; all may come as one argument
     public static void main(String[] args) {
         String[] words = String.join(" ", args).strip().split("\\s+", -1);
-        List<String> options = Stream.of(words).skip(3).toList();
-        if (words.length < 3 || !List.of("forwards", "logs", "listeners").containsAll(options)) {
+        List<String> named = Stream.of(words).skip(3).toList();
+        Set<Option> options = EnumSet.allOf(Option.class);
+        options.removeIf(o -> !named.contains(o.name().toLowerCase(Locale.ROOT)));
+        if (words.length < 3
+                || options.size() < named.size()
+                || options.containsAll(Set.of(Option.FIVE, Option.FORWARDS))) {
             throw new IllegalArgumentException(
-                    "say version, first seed, last seed: 2.7.2 1 100 [forwards] [logs] [listeners]");
+                    "say version, first seed, last seed: 2.7.2 1 100 [five | forwards] [logs] [listeners]");
         }
         Report.writeAgain();
         long[] seeds =
                 LongStream.rangeClosed(Long.parseLong(words[1]), Long.parseLong(words[2]))
                         .toArray();
         long[] connections = options.isEmpty() ? seeds : new long[0];
-        System.out.println(play(words[0], options, seeds, connections));
+        Summary summary = play(words[0], options, seeds, connections);
+        System.out.println(summary);
+        System.exit(summary.passes() ? 0 : 1);
     }
 
     /// Plays seeds one after the other, on one cluster as far as that stays whole.
     ///
     /// @param connections the seeds whose [ConnectionScenario] follows
     static Summary play(String version, long[] seeds, long... connections) {
-        return play(version, List.of(), seeds, connections);
+        return play(version, Set.of(), seeds, connections);
     }
 
     private static Summary play(
-            String version, List<String> options, long[] seeds, long[] connections) {
-        boolean forwards = options.contains("forwards");
-        boolean logs = options.contains("logs");
-        String more = options.contains("listeners") ? RaftCluster.FORWARD_PLAIN_REQUESTS : "";
+            String version, Set<Option> options, long[] seeds, long[] connections) {
+        boolean logs = options.contains(Option.LOGS);
         Summary summary = new Summary();
-        try (Laboratory laboratory = Laboratory.start(version, forwards, logs, more)) {
+        try (Laboratory laboratory = Laboratory.start(version, options)) {
             for (long seed : seeds) {
                 Scenario scenario = Scenario.of(seed, laboratory.product());
                 play(laboratory, logs ? scenario.unchanged() : scenario, summary);
@@ -74,10 +79,15 @@ public final class Proof {
                             .formatted(
                                     scenario.seed(),
                                     laboratory.version(),
-                                    scenario.label(scenario.scope()),
+                                    scenario.label(),
                                     scenario.fault().label(),
                                     e);
-            summary.addBroken(why);
+            // Any other error may be Reseat's, such as a run that never ends.
+            Judgement judgement =
+                    e instanceof Player.Disturbed
+                            ? new Judgement(List.of(), Set.of(Limit.NOT_PLAYED))
+                            : new Judgement(List.of(why), Set.of());
+            summary.runs().add(scenario.seed(), judgement, why);
             System.out.println(why);
         }
     }

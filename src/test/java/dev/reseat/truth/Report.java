@@ -1,6 +1,7 @@
 package dev.reseat.truth;
 
 import dev.reseat.reload.ReloadEvent;
+import dev.reseat.session.Scope;
 import dev.reseat.truth.Truth.Spot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,14 +16,15 @@ record Report(Played played, Judgement judgement) {
     /// One line, and one more for each disagreement.
     String lines() {
         StringBuilder lines = new StringBuilder(line());
-        judgement.verdict().forEach(p -> lines.append("\n    verdict: ").append(p));
-        judgement.prediction().forEach(p -> lines.append("\n    prediction: ").append(p));
+        if (!played.settled().crashed().isEmpty()) {
+            lines.append("\n    crashed: ").append(played.settled().crashed());
+        }
         if (!played.advice().taken().isEmpty()) {
             lines.append("\n    followed: ").append(String.join(", ", played.advice().taken()));
         }
-        judgement.advice().forEach(p -> lines.append("\n    advice: ").append(p));
-        judgement.hidden().forEach(p -> lines.append("\n    not counted: ").append(p));
-        if (!judgement.ok()) {
+        judgement.disagreements().forEach(p -> lines.append("\n    ").append(p));
+        judgement.limits().forEach(l -> lines.append("\n    limit: ").append(l.label()));
+        if (judgement.outcome() != Outcome.RIGHT) {
             lines.append("\n    all of it: ").append(file());
         }
         return lines.toString();
@@ -31,20 +33,18 @@ record Report(Played played, Judgement judgement) {
     private String line() {
         Scenario scenario = played.scenario();
         String word = played.run().verdict().map(v -> v.word().label()).orElse("not sendable");
-        int wrong =
-                judgement.verdict().size()
-                        + judgement.prediction().size()
-                        + judgement.advice().size();
-        return "%4d  %s  %s | %s%s | %s | %.1f s | %s"
+
+        return "%4d  %s  %s | %s | %s%s | %s | %.1f s | %s"
                 .formatted(
                         scenario.seed(),
                         played.version(),
-                        scenario.label(played.plan().choice().scope()),
+                        scenario.label(),
+                        Scope.of(played.plan().choice()).label(),
                         scenario.fault().label(),
                         played.where().isEmpty() ? "" : " (" + played.where() + ")",
                         word,
                         played.seconds(),
-                        wrong == 0 ? "ok" : wrong + " disagreements");
+                        judgement.outcome().label());
     }
 
     private Path file() {

@@ -3,8 +3,10 @@ package dev.reseat.truth;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.servers.Product;
+import dev.reseat.servers.Steering;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
@@ -17,7 +19,6 @@ import java.util.stream.IntStream;
 /// @param rebuilt a mount whose program is registered again with another binary; -1 for none
 /// @param chosen indexes of the mounts to reload, all of one namespace; the first one is hit by bad programs
 /// @param byPlugin reload all mounts of the first chosen one's plugin by name
-/// @param nodeByNode reload one node after the other, which only a local scope allows
 /// @param move Reseat sets the new version on the chosen mounts, batch by batch
 record Scenario(
         long seed,
@@ -25,10 +26,9 @@ record Scenario(
         int rebuilt,
         List<Integer> chosen,
         boolean byPlugin,
-        ReloadScope scope,
+        Reach reach,
         Pace pace,
         Fault fault,
-        boolean nodeByNode,
         boolean move) {
     /// The one namespace below the root that has mounts.
     static final String CHILD = "team";
@@ -48,6 +48,17 @@ record Scenario(
                             Fault.Harm.FAILS_TO_SET_UP, Fault.Sequel.FAILOVER_AFTER_ANSWER),
                     new Fault.TwoFaults(Fault.Harm.FAILS_TO_SET_UP, Fault.Sequel.ANSWER_LOST));
 
+    private static final List<Fault.Harm> ON_STANDBYS =
+            List.of(
+                    Fault.Harm.FAILS_TO_INITIALISE,
+                    Fault.Harm.WRITES_AT_START,
+                    Fault.Harm.EXITS_AT_START,
+                    Fault.Harm.FAILS_TO_SET_UP);
+
+    /// The harms that hit an active node too.
+    private static final Fault.Harm[] ON_ANY_NODE =
+            EnumSet.complementOf(EnumSet.of(Fault.Harm.WRITES_AT_START)).toArray(Fault.Harm[]::new);
+
     private static Fault uninitialised(Fault.Sequel sequel) {
         return new Fault.TwoFaults(Fault.Harm.FAILS_TO_INITIALISE, sequel);
     }
@@ -60,8 +71,8 @@ record Scenario(
                 .hidden(product);
     }
 
-    /// Gives three of nine seeds a fault that no probe shows at once, and two others two faults. They take turns, so that any 36 seeds
-    /// in a row have all.
+    /// Gives three of nine seeds a fault that no probe shows at once, two others two faults, and one a fault of all standbys.
+    /// They take turns, so that any 36 seeds in a row have all.
     private Scenario hidden(Product product) {
         int turn = Math.floorMod(seed / 9, 4);
         boolean standbys = product == Product.OPENBAO;
@@ -82,6 +93,7 @@ record Scenario(
                                     Fault.Harm.FAILS_TO_INITIALISE,
                                     0),
                             turn != 1);
+            case 3 -> standbys ? with(new Fault.StandbysFail(ON_STANDBYS.get(turn)), true) : this;
             case 6 ->
                     with(
                             new Fault.SecondRun(
@@ -116,7 +128,7 @@ record Scenario(
                         .limit(3)
                         .boxed()
                         .toList();
-        return new Scenario(seed, old, -1, near, false, scope, Pace.CAREFUL, fault, false, false)
+        return new Scenario(seed, old, -1, near, false, reach, Pace.CAREFUL, fault, false)
                 .with(TWO_FAULTS.get(Math.floorMod(turn, TWO_FAULTS.size())), true);
     }
 
@@ -134,10 +146,9 @@ record Scenario(
                 -1,
                 chosen,
                 byPlugin && !moves,
-                ReloadScope.GLOBAL,
+                everywhere(seed),
                 pace,
                 other,
-                false,
                 moves);
     }
 
@@ -161,10 +172,9 @@ record Scenario(
                 rebuilt,
                 chosen,
                 byPlugin && !moves,
-                scope,
+                reach,
                 pace,
                 other,
-                nodeByNode,
                 moves);
     }
 
@@ -194,10 +204,9 @@ record Scenario(
                 rebuilt,
                 chosen,
                 byPlugin,
-                ReloadScope.LOCAL,
+                Reach.DEFAULT,
                 pace,
                 random.nextInt(4) == 0 ? new Fault.None() : vaultFault(random),
-                false,
                 false);
     }
 
@@ -206,8 +215,7 @@ record Scenario(
         return switch (random.nextInt(20)) {
             case 0, 1, 2, 3, 4 -> {
                 int slow = List.of(3, 9, 18).get(random.nextInt(3)) * 1000;
-                yield new Fault.BadProgram(
-                        Fault.Who.ACTIVE, pick(random, Fault.Harm.values()), slow);
+                yield new Fault.BadProgram(Fault.Who.ACTIVE, pick(random, ON_ANY_NODE), slow);
             }
             case 5, 6, 7, 8, 9, 10 ->
                     new Fault.LeadMoves(
@@ -234,17 +242,16 @@ record Scenario(
         Pace pace = pick(random, Pace.values());
         int rebuilt = random.nextInt(5) == 0 ? random.nextInt(count) : -1;
         Fault fault = random.nextInt(4) == 0 ? new Fault.None() : fault(random, scope);
-        boolean nodeByNode = scope == ReloadScope.LOCAL && random.nextBoolean();
+        Reach local = random.nextBoolean() ? Reach.NODE_BY_NODE : Reach.THIS_NODE;
         return new Scenario(
                 seed,
                 List.copyOf(mounts),
                 rebuilt,
                 chosen,
                 byPlugin,
-                scope,
+                scope == ReloadScope.LOCAL ? local : everywhere(seed),
                 pace,
                 fault,
-                nodeByNode,
                 false);
     }
 
@@ -285,7 +292,7 @@ record Scenario(
         return switch (random.nextInt(17)) {
             case 0, 1, 2, 3, 4, 5, 6 -> {
                 int slow = List.of(3, 9, 18).get(random.nextInt(3)) * 1000;
-                yield new Fault.BadProgram(who, pick(random, Fault.Harm.values()), slow);
+                yield new Fault.BadProgram(who, pick(random, ON_ANY_NODE), slow);
             }
             case 7, 8 -> new Fault.BadNode(who, Fault.Blow.KILLED, soon);
             case 9 -> new Fault.BadNode(who, Fault.Blow.PAUSED, soon);
@@ -321,15 +328,34 @@ record Scenario(
                 -1,
                 chosen,
                 byPlugin,
-                scope,
+                reach,
                 pace,
                 fault instanceof Fault.CutOff
                                 || fault instanceof Fault.Pinned
                                 || fault instanceof Fault.TwoFaults
                         ? new Fault.None()
                         : fault,
-                nodeByNode,
                 false);
+    }
+
+    /// Most administrators who want all nodes name no scope.
+    private static Reach everywhere(long seed) {
+        return seed % 5 == 1 ? Reach.GLOBAL : Reach.DEFAULT;
+    }
+
+    /// Returns true for half of the even seeds and half of the odd ones.
+    boolean hasClient() {
+        return seed / 2 % 2 == 1;
+    }
+
+    /// Returns true if the first mount's next version migrates the data of each mount that it takes over.
+    boolean migrates() {
+        return seed / 4 % 2 == 0 && !first().running().equals(next(first()));
+    }
+
+    /// The behavior of the first mount's next program where no fault hits it.
+    Steering healthy() {
+        return migrates() ? Steering.asBuilt().migrates() : Steering.asBuilt();
     }
 
     /// The mount that the plan is about first.
@@ -361,17 +387,17 @@ record Scenario(
                 && first().location().equals(location);
     }
 
-    /// What is asked for, in short.
-    ///
-    /// @param played the scope that the server offers: cluster-wide may have become local
-    String label(ReloadScope played) {
-        return "%s%s %s in %s of %d mounts%s"
+    /// Says in short what is asked for.
+    String label() {
+        return "%s%s %s in %s of %d mounts%s%s%s"
                 .formatted(
                         move ? "MOVE " : "",
-                        nodeByNode ? "NODE BY NODE" : played,
+                        reach,
                         byPlugin ? "by name " + first().plugin() : pace + " " + chosen.size(),
                         first().namespace().isEmpty() ? "root" : first().namespace(),
                         mounts.size(),
-                        rebuilt < 0 ? "" : ", one rebuilt");
+                        rebuilt < 0 ? "" : ", one rebuilt",
+                        migrates() ? ", migrates" : "",
+                        hasClient() ? ", client" : "");
     }
 }

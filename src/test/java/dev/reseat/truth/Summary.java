@@ -6,23 +6,28 @@ import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ReloadRun;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The two figures over many runs, and those that keep them honest.
+/// The outcomes of many runs, and the figures that show what they have covered.
 final class Summary {
-    private final List<Report> reports = new ArrayList<>();
+    private final Tally runs = new Tally("runs");
+    private final Tally rounds = new Tally("rounds with connections or builtins");
+    private final List<Played> played = new ArrayList<>();
     private final List<ReloadRun> builtins = new ArrayList<>();
-    private final List<String> broken = new ArrayList<>();
-    private final List<String> wrongConnections = new ArrayList<>();
-    private int connections;
 
-    /// @param lines tell what happened in a [ConnectionRound]
-    void addConnections(String lines, boolean ok) {
-        connections++;
-        if (!ok) {
-            wrongConnections.add(lines);
-        }
+    Tally runs() {
+        return runs;
+    }
+
+    /// Counts a [ConnectionRound] or a [BuiltinRound], and prints its lines.
+    void addRound(long seed, List<String> problems, String lines) {
+        rounds.add(seed, new Judgement(problems, Set.of()), lines);
+        System.out.println(lines);
     }
 
     void addBuiltin(ReloadRun run) {
@@ -30,81 +35,74 @@ final class Summary {
     }
 
     void add(Report report) {
-        reports.add(report);
+        played.add(report.played());
+        runs.add(report.played().scenario().seed(), report.judgement(), report.lines());
     }
 
-    /// Notes a scenario that couldn't be played to its end.
-    void addBroken(String why) {
-        broken.add(why);
-    }
-
-    /// The runs about which some word doesn't hold, with all disagreements, and those that broke.
-    List<String> disagreements() {
-        return Stream.concat(
-                        Stream.concat(broken.stream(), wrongConnections.stream()),
-                        reports.stream().filter(r -> !r.judgement().ok()).map(Report::lines))
+    /// Returns the lines of the runs and rounds with these outcomes.
+    List<String> with(Outcome... outcomes) {
+        return Stream.of(outcomes)
+                .flatMap(o -> Stream.concat(runs.with(o).stream(), rounds.with(o).stream()))
                 .toList();
+    }
+
+    boolean passes() {
+        return with(Outcome.WRONG).isEmpty() && !runs.with(Outcome.RIGHT).isEmpty();
     }
 
     @Override
     public String toString() {
-        List<Judgement> judgements = reports.stream().map(Report::judgement).toList();
-        List<Played> calm =
-                reports.stream()
-                        .map(Report::played)
-                        .filter(r -> r.scenario().fault() instanceof Fault.None)
-                        .toList();
-        long verified =
-                calm.stream()
-                        .flatMap(r -> r.run().verdict().stream())
-                        .filter(v -> v.word() == Verdict.Word.VERIFIED)
-                        .count();
-        List<Double> seconds = calm.stream().map(Played::seconds).sorted().toList();
-        return """
-        %d runs, %d more could not be played
-        prediction %s (announced = happened)
-        verdict    %s (said = happened)
-        without faults: %s verified, %.1f s median
-        cells left "not seen": %s; wrong though no server interface shows it: %d\
-        """
+        List<String> lines = new ArrayList<>(runs.lines());
+        lines.addAll(rounds.lines());
+        lines.add(harm("default scope", p -> p.scenario().reach() == Reach.DEFAULT));
+        lines.add(harm("named scope", p -> p.scenario().reach() != Reach.DEFAULT));
+        lines.add(
+                "with a client: %d runs, %d writes; with a migration: %d runs"
                         .formatted(
-                                reports.size(),
-                                broken.size(),
-                                share(
-                                        judgements.stream()
-                                                .filter(j -> j.prediction().isEmpty())
-                                                .count()),
-                                share(
-                                        judgements.stream()
-                                                .filter(j -> j.verdict().isEmpty())
-                                                .count()),
-                                share(verified, calm.size()),
-                                seconds.isEmpty() ? 0 : seconds.get(seconds.size() / 2),
-                                share(
-                                        judgements.stream().mapToLong(Judgement::unseen).sum(),
-                                        judgements.stream().mapToLong(Judgement::cells).sum()),
-                                judgements.stream().mapToLong(j -> j.hidden().size()).sum())
-                + advice()
-                + "%nconnections %s (said = happened, no harm, and cured)"
-                        .formatted(share(connections - wrongConnections.size(), connections))
-                + (builtins.isEmpty()
-                        ? ""
-                        : verified("same binary", calm.stream().map(Played::run).toList())
-                                + verified("builtin", builtins))
-                + broken.stream().map(why -> "\n" + why).collect(Collectors.joining());
+                                count(p -> p.saved() > 0),
+                                played.stream().mapToInt(Played::saved).sum(),
+                                count(p -> p.scenario().migrates())));
+        lines.add("after the advice: " + ends());
+        lines.add(
+                "cells left unknown: "
+                        + share(
+                                played.stream()
+                                        .mapToLong(p -> p.run().cells().counts().unknown())
+                                        .sum(),
+                                played.stream()
+                                        .mapToLong(p -> p.run().placedCells().count())
+                                        .sum()));
+        lines.add(
+                verified(
+                        "external",
+                        played.stream()
+                                .filter(p -> p.scenario().fault() instanceof Fault.None)
+                                .map(Played::run)
+                                .toList()));
+        if (!builtins.isEmpty()) {
+            lines.add(verified("builtin", builtins));
+        }
+        return String.join("\n", lines);
     }
 
-    private String advice() {
-        List<AdviceLoop.Followed> all =
-                reports.stream()
-                        .map(r -> r.played().advice())
-                        .filter(a -> !a.taken().isEmpty())
-                        .toList();
-        return "%nadvice     %s (followed after a bad verdict: no harm, and all works or the act is named)"
+    private String harm(String kind, Predicate<Played> of) {
+        return "%s: %d runs, %d with a crashed node, %d with a lost quorum"
                 .formatted(
-                        share(
-                                all.stream().filter(a -> a.problems().isEmpty()).count(),
-                                all.size()));
+                        kind,
+                        count(of),
+                        count(of.and(p -> !p.settled().crashed().isEmpty())),
+                        count(of.and(p -> !p.settled().quorum())));
+    }
+
+    private long count(Predicate<Played> which) {
+        return played.stream().filter(which).count();
+    }
+
+    private Map<String, Long> ends() {
+        return played.stream()
+                .map(p -> p.advice().taken())
+                .filter(taken -> !taken.isEmpty())
+                .collect(Collectors.groupingBy(List::getLast, TreeMap::new, Collectors.counting()));
     }
 
     /// Tells how many runs are verified, and how many cells at the node that was asked and at the others.
@@ -125,16 +123,12 @@ final class Summary {
                         .flatMap(r -> r.verdict().stream())
                         .filter(v -> v.word() == Verdict.Word.VERIFIED)
                         .count();
-        return "%n%s without faults: runs %s, cells at the asked node %s, at other nodes %s"
+        return "verified, %s without faults: runs %s, cells at the asked node %s, at other nodes %s"
                 .formatted(
                         kind,
                         share(whole, runs.size()),
                         share(verified[0], cells[0]),
                         share(verified[1], cells[1]));
-    }
-
-    private String share(long part) {
-        return share(part, reports.size());
     }
 
     private static String share(long part, long whole) {

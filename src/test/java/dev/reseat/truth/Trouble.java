@@ -44,6 +44,7 @@ final class Trouble {
     private final Fault fault;
     private final LabMount mount;
     private final PluginFile program;
+    private final Steering healthy;
     private final String token;
     private final ServerNode active;
     private final ServerNode hit;
@@ -54,6 +55,7 @@ final class Trouble {
         this.fault = scenario.fault();
         this.mount = scenario.first();
         this.program = mount.nextProgram();
+        this.healthy = scenario.healthy();
         RaftCluster cluster = laboratory.cluster();
         this.token = freshToken(cluster.api());
         this.active = cluster.active();
@@ -157,13 +159,16 @@ final class Trouble {
 
     /// Prepares what has to be wrong before the first request. What runs goes on running.
     void arm() {
+        laboratory.changes(program);
+        laboratory.cluster().nodes().forEach(n -> program.steer(n.pluginDirectory(), healthy));
         if (fault instanceof Fault.None
                 || fault instanceof Fault.Pinned
-                || fault instanceof Fault.DeadAtUnsealing) {
+                || fault instanceof Fault.DeadAtUnsealing
+                || fault instanceof Fault.Lags) {
             return;
         }
-        laboratory.changes(program);
-        if (fault instanceof Fault.Lags) {
+        if (fault instanceof Fault.StandbysFail(var harm)) {
+            laboratory.cluster().standbys().forEach(node -> harm(node, harm, healthy));
             return;
         }
         if (fault instanceof Fault.TwoFaults(var harm, var sequel)) {
@@ -180,7 +185,7 @@ final class Trouble {
         }
         if (fault instanceof Fault.Hangs(_, var everywhere)) {
             (everywhere ? laboratory.cluster().nodes() : List.of(hit))
-                    .forEach(n -> program.steer(n.pluginDirectory(), Steering.asBuilt().hangs()));
+                    .forEach(n -> program.steer(n.pluginDirectory(), healthy.hangs()));
             return;
         }
         if (fault instanceof Fault.Unreachable(_, var fileMissing, _) && fileMissing) {
@@ -190,7 +195,7 @@ final class Trouble {
             boolean lost = line == Fault.Line.ANSWER_LOST;
             active.relay().harmNext(lost ? TcpRelay.Harm.LOST : TcpRelay.Harm.SPOILT);
         }
-        if (standbysLackProgram()) {
+        if (fault.standbysLackProgram()) {
             laboratory.cluster().standbys().stream()
                     .map(ServerNode::pluginDirectory)
                     .forEach(program::removeFrom);
@@ -200,15 +205,15 @@ final class Trouble {
         }
         // long enough to be hit in the middle
         for (ServerNode node : laboratory.cluster().nodes()) {
-            program.steer(node.pluginDirectory(), Steering.asBuilt().setUpTakes(SLOW_SET_UP));
+            program.steer(node.pluginDirectory(), healthy.setUpTakes(SLOW_SET_UP));
         }
     }
 
     private void arm(Fault.Harm harm, Fault.Sequel sequel) {
         Steering steering =
                 sequel == Fault.Sequel.FAILOVER_BEFORE_ANSWER
-                        ? Steering.asBuilt().initialisationTakes(SLOW_INITIALISATION)
-                        : Steering.asBuilt();
+                        ? healthy.initialisationTakes(SLOW_INITIALISATION)
+                        : healthy;
         laboratory.cluster().nodes().forEach(node -> harm(node, harm, steering));
         switch (sequel) {
             case ANSWER_LOST -> active.relay().harmNext(TcpRelay.Harm.LOST);
@@ -229,7 +234,7 @@ final class Trouble {
 
     /// Lets the program work again.
     void mend() {
-        program.unsteer(hit.pluginDirectory());
+        program.steer(hit.pluginDirectory(), healthy);
     }
 
     /// Acts on each event before the run goes on.
@@ -264,18 +269,8 @@ final class Trouble {
         }
     }
 
-    private boolean standbysLackProgram() {
-        return switch (fault) {
-            case Fault.LeadMoves(_, var fileMissing, _) -> fileMissing;
-            case Fault.Frozen(var fileMissing, _) -> fileMissing;
-            case Fault.CutOff(var cut, _) -> cut == Fault.Cut.LEAD_MOVES;
-            default -> false;
-        };
-    }
-
     private void harm(Fault.Harm harm, Duration slow) {
-        Steering built = Steering.asBuilt();
-        harm(hit, harm, harm == Fault.Harm.SLOW_TO_START ? built.startTakes(slow) : built);
+        harm(hit, harm, harm == Fault.Harm.SLOW_TO_START ? healthy.startTakes(slow) : healthy);
     }
 
     private void harm(ServerNode node, Fault.Harm harm, Steering built) {
@@ -287,6 +282,7 @@ final class Trouble {
                 program.installAlteredInto(directory, 2);
             }
             case SLOW_TO_START -> program.steer(directory, built);
+            case WRITES_AT_START -> program.steer(directory, built.writesAtEveryStart());
             case EXITS_AT_START -> program.steer(directory, built.exits(7));
             case FAILS_TO_SET_UP -> {
                 // The server keeps this process after the unmount, and can hang once it is ended.
@@ -308,6 +304,7 @@ final class Trouble {
         switch (fault) {
             case Fault.None _,
                     Fault.BadProgram _,
+                    Fault.StandbysFail _,
                     Fault.Pinned _,
                     Fault.DeadAtUnsealing _,
                     Fault.Hangs _,

@@ -27,7 +27,9 @@ import org.jspecify.annotations.Nullable;
 /// Asking may start a process that had been stopped. That still shows a restart: the process is another one.
 ///
 /// @param at when asking began
-record Truth(Instant at, Map<Spot, State> all) {
+/// @param crashed the names of the nodes whose process has ended by itself
+/// @param quorum true if most nodes run and are unsealed
+record Truth(Instant at, Map<Spot, State> all, List<String> crashed, boolean quorum) {
     private static final String ACTIVE = "the active node";
     static final Duration PATIENCE = Duration.ofMinutes(1);
 
@@ -54,6 +56,14 @@ record Truth(Instant at, Map<Spot, State> all) {
         /// can have lost it (OpenBao 2.7.1).
         default boolean dead() {
             return this instanceof Dead || this instanceof Unmounted || this instanceof Silent;
+        }
+
+        default boolean works() {
+            return this instanceof Alive alive && alive.info().initialised();
+        }
+
+        default boolean uninitialised() {
+            return this instanceof Alive && !works();
         }
 
         /// It answers.
@@ -123,7 +133,9 @@ record Truth(Instant at, Map<Spot, State> all) {
         }
         Map<Spot, State> all = new TreeMap<>();
         asked.forEach((spot, state) -> all.put(spot, value(state)));
-        return new Truth(at, all);
+        List<String> crashed =
+                cluster.nodes().stream().filter(ServerNode::crashed).map(ServerNode::name).toList();
+        return new Truth(at, all, crashed, cluster.hasQuorum());
     }
 
     private static State value(Future<State> state) {

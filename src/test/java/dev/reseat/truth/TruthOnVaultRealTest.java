@@ -24,6 +24,6 @@ class TruthOnVaultRealTest {
     void everyWordHoldsAgainstThePluginsThemselves() {
         Summary summary = Proof.play(Laboratory.VAULT + VaultBinary.NEWEST, SEEDS, CONNECTIONS);
 
-        assertEquals(List.of(), summary.disagreements(), summary::toString);
+        assertEquals(List.of(), summary.with(Outcome.WRONG, Outcome.NOT_JUDGED), summary::toString);
     }
 }

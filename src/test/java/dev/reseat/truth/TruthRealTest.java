@@ -21,6 +21,6 @@ class TruthRealTest {
     void everyWordHoldsAgainstThePluginsThemselves() {
         Summary summary = Proof.play(BaoBinary.NEWEST, SEEDS);
 
-        assertEquals(List.of(), summary.disagreements(), summary::toString);
+        assertEquals(List.of(), summary.with(Outcome.WRONG, Outcome.NOT_JUDGED), summary::toString);
     }
 }

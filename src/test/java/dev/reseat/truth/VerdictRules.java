@@ -23,18 +23,23 @@ import java.util.Set;
 final class VerdictRules {
     private final Played played;
     private final List<String> problems = new ArrayList<>();
-    private final Set<Spot> toldDown = new HashSet<>();
-    private final List<String> hidden = new ArrayList<>();
+    private final Set<Spot> toldDown;
+    private final Set<Limit> limits;
 
-    VerdictRules(Played played) {
+    /// @param limits receives those that the run has met
+    VerdictRules(Played played, Set<Limit> limits) {
         this.played = played;
+        this.limits = limits;
+        this.toldDown = played.toldBad();
     }
 
     List<String> problems() {
         if (played.run().verdict().isEmpty()) {
+            limits.add(Limit.NOT_SENT);
             return List.of();
         }
         if (played.leadMovedTooLate()) {
+            limits.add(Limit.LATE_FAILOVER);
             requests();
             return List.copyOf(problems);
         }
@@ -45,26 +50,18 @@ final class VerdictRules {
         }
         otherMounts();
         damage();
+        uninitialised();
         word(played.run().verdict().get());
         requests();
         return List.copyOf(problems);
-    }
-
-    /// What is wrong with praised mounts and no server interface shows. Ask after [#problems].
-    List<String> hidden() {
-        return List.copyOf(hidden);
     }
 
     private void cell(int mount, int node) {
         CellState said = played.run().cells().at(mount, node).state();
         Spot spot = played.spot(mount, node);
         State fair = played.fair(spot);
-        if (said.bad()) {
-            toldDown.add(spot);
-        }
-        if (praised(said) && fair instanceof State.Alive a && !a.info().initialised()) {
-            (played.showsInitialisation(new CellRef(mount, node)) ? problems : hidden)
-                    .add(spot + " is praised, and serves uninitialised");
+        if (praised(said) && fair.uninitialised() && !played.globalHides(spot.node())) {
+            problems.add(spot + " is praised, and serves uninitialised");
         }
         if (fair instanceof State.Unmounted && played.scenario().unmounted(spot.mount())) {
             // what was read before another administrator took it away was true then
@@ -140,7 +137,7 @@ final class VerdictRules {
         }
         if (played.scenario().fault() instanceof Fault.DeadAtUnsealing(var revived)
                 && revived == Fault.Reviver.OTHERS) {
-            hidden.add(spot + " can't save, and was down before Reseat looked");
+            limits.add(Limit.SERVER_HIDES_UNSAVED);
             return Optional.empty();
         }
         return Optional.of("it answers and can't save: " + words);
@@ -186,12 +183,7 @@ final class VerdictRules {
                 .otherMounts()
                 .down()
                 .forEach(down -> {
-                    String namespace = down.mount().namespace().path();
-                    Spot spot =
-                            new Spot(
-                                    played.nodeCalled(down.node()),
-                                    Played.location(namespace, down.mount().path().value()));
-                    toldDown.add(spot);
+                    Spot spot = played.spot(down);
                     if (!played.dead(spot)) {
                         problems.add(
                                 spot + ": said to be down outside the plan; " + played.fair(spot));
@@ -207,6 +199,36 @@ final class VerdictRules {
                 problems.add(spot + ": nobody is told of the damage; " + played.settled().at(spot));
             }
         }
+    }
+
+    /// Counts the mounts that serve uninitialised without a word. That is wrong where the node has answered their reload.
+    private void uninitialised() {
+        Set<Spot> told = new HashSet<>(toldDown);
+        Set<Spot> reloaded = new HashSet<>();
+        played.run().otherMounts().halfStarted().forEach(other -> told.add(played.spot(other)));
+        played.run()
+                .placedCells()
+                .filter(p -> played.run().touched(p.place()))
+                .forEach(p -> {
+                    Spot spot = played.spot(p.place().mount(), p.place().node());
+                    (p.cell().state() instanceof CellState.Unknown ? told : reloaded).add(spot);
+                });
+        played.settled()
+                .all()
+                .forEach((spot, state) -> {
+                    if (!state.uninitialised()
+                            || !played.before().at(spot).works()
+                            || told.contains(spot)) {
+                        return;
+                    }
+                    if (played.globalHides(spot.node())) {
+                        limits.add(Limit.GLOBAL_HIDES_INITIALISATION);
+                    } else if (reloaded.contains(spot)) {
+                        problems.add(spot + ": nobody is told that it serves uninitialised");
+                    } else {
+                        limits.add(Limit.SERVER_HIDES_INITIALISATION);
+                    }
+                });
     }
 
     /// Mounts that died, without the one that another administrator unmounts: that is no damage by the reload.
