@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// A healthy move on three nodes with the packaged `reseat`, beside a script that does the least, and sends with the
-/// server's CLI or with `curl`. Needs `packaging/image.sh` first.
+/// server's CLI or with `curl`. On OpenBao it measures both scopes that reach all nodes. Needs `packaging/image.sh` first.
 public final class ReloadBenchmark {
     private static final int ROUNDS = 5;
     private static final String RELOAD = "sys/plugins/reload/backend";
@@ -30,7 +30,7 @@ public final class ReloadBenchmark {
     private static final String RESEAT =
             """
             exec target/image/bin/reseat reload $(printf -- '--mount %s/ ' $(echo $BATCHES | tr , ' ')) --to "$TO" \
-            $(printf -- '--trust-node %s ' $NODES) --yes --json --data "$DATA"
+            $(printf -- '--trust-node %s ' $NODES) --yes --json --data "$DATA" $SCOPE
             """;
 
     /// Lists the mounts, sends the same requests, and asks each node about each mount until it answers with the new build.
@@ -50,6 +50,9 @@ public final class ReloadBenchmark {
             done
             """;
 
+    private static final String GLOBAL = "SCOPE='--scope global'\n";
+    private static final String NODE_BY_NODE = "SCOPE='--scope node-by-node'\n";
+    private static final String ONLY_SCOPE = "SCOPE=\n";
     private static final String BY_CLI = "send() { \"$CLI\" write \"$1\" -; }\n";
     private static final String BY_CURL = "send() { ask -f -d @- \"$VAULT_ADDR/v1/$1\"; }\n";
 
@@ -98,34 +101,56 @@ public final class ReloadBenchmark {
         List<Move> cli = new ArrayList<>();
         List<Move> curl = new ArrayList<>();
         List<Move> reseat = new ArrayList<>();
+        List<Move> nodeByNode = new ArrayList<>();
+        boolean scopes = binary.product() == Product.OPENBAO;
         for (int round = 0; round < ROUNDS; round++) {
             cli.add(move(BY_CLI + SCRIPT, batches));
             curl.add(move(BY_CURL + SCRIPT, batches));
-            reseat.add(move(RESEAT, batches));
+            reseat.add(move((scopes ? GLOBAL : ONLY_SCOPE) + RESEAT, batches));
+            if (scopes) {
+                nodeByNode.add(move(NODE_BY_NODE + RESEAT, batches));
+            }
         }
-        System.out.printf(
-                "%s %s, %d mounts: Reseat %s ms; whole command %s ms, %s requests%n",
-                binary.product(),
-                binary.version(),
-                mounts.size(),
-                range(reseat, Move::working, 0),
-                range(reseat, Move::whole, 0),
-                range(reseat, Move::requests, 0));
+        System.out.printf("%s %s, %d mounts%n", binary.product(), binary.version(), mounts.size());
+        System.out.printf("    Reseat%s: %s%n", scopes ? ", global" : "", figures(reseat));
         compare(reseat, "the CLI", cli);
         compare(reseat, "curl", curl);
+        if (scopes) {
+            compareScopes(nodeByNode, reseat);
+        }
+    }
+
+    private void compareScopes(List<Move> nodeByNode, List<Move> global) {
+        if (nodeByNode.getFirst().reloads()
+                != global.getFirst().reloads() * cluster.nodes().size()) {
+            throw new IllegalStateException("node by node, not every node got each reload");
+        }
+        System.out.printf(
+                "    Reseat, node by node: %s; ratio to global in the same round %s%n",
+                figures(nodeByNode), ratio(nodeByNode, global));
+    }
+
+    private static String figures(List<Move> moves) {
+        return "%s ms; whole command %s ms, %s requests"
+                .formatted(
+                        range(moves, Move::working, 0),
+                        range(moves, Move::whole, 0),
+                        range(moves, Move::requests, 0));
+    }
+
+    private static String ratio(List<Move> moves, List<Move> others) {
+        List<Integer> rounds = IntStream.range(0, ROUNDS).boxed().toList();
+        return range(rounds, i -> moves.get(i).working() / others.get(i).working(), 2);
     }
 
     private static void compare(List<Move> reseat, String sender, List<Move> script) {
         if (script.getFirst().reloads() != reseat.getFirst().reloads()) {
             throw new IllegalStateException("the script sends other reloads than Reseat");
         }
-        List<Double> ratios =
-                IntStream.range(0, ROUNDS)
-                        .mapToObj(i -> reseat.get(i).working() / script.get(i).working())
-                        .toList();
+
         System.out.printf(
                 "    script that sends with %s: %s ms, ratio in the same round %s%n",
-                sender, range(script, Move::working, 0), range(ratios, r -> r, 2));
+                sender, range(script, Move::working, 0), ratio(reseat, script));
     }
 
     private Move move(String script, List<String> batches) {
