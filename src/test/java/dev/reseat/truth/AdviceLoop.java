@@ -11,6 +11,7 @@ import dev.reseat.servers.ServerApi;
 import dev.reseat.servers.ServerNode;
 import dev.reseat.truth.Truth.Spot;
 import dev.reseat.truth.Truth.State;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /// Goes on after a bad verdict as an administrator who only pastes the recommended command, each into a new shell. With an even
@@ -28,6 +30,7 @@ import tools.jackson.databind.JsonNode;
 final class AdviceLoop {
     private static final int STEPS = 3;
     private static final List<String> REPAIRS = List.of("HEAL", "RETRY");
+    private static final String RESTART = "RESTART_SERVER";
     private static final String ADDRESS = "CHANGE_ADDRESS";
 
     private final Laboratory laboratory;
@@ -66,7 +69,7 @@ final class AdviceLoop {
         this.mends = played.scenario().seed() % 2 == 0;
     }
 
-    Followed follow(Witness witness, Trouble trouble) {
+    Followed follow(Witness witness, Trouble trouble, Client client) {
         ReloadRun run = played.run();
         if (run.verdict().isEmpty() || (!AttentionNeeded.after(run) && run.finished())) {
             return Followed.NONE;
@@ -87,6 +90,13 @@ final class AdviceLoop {
             }
             String kind = next.get().path("kind").asString();
             List<String> acts = next.get().path("before").findValuesAsString("kind");
+            if (acts.contains(RESTART) && !now.crashed().isEmpty() && step < STEPS) {
+                last = cureOutage(last, client);
+                Truth after = settled.get();
+                harm(RESTART, now, unsaved, after, unsaved);
+                now = after;
+                continue;
+            }
             // An act that was done already is no excuse.
             asked = !acts.stream().allMatch(this::does);
             if (step == 0 && kind.equals("CONTINUE") && lostAnswer(run)) {
@@ -107,8 +117,7 @@ final class AdviceLoop {
                 break;
             }
             act(acts);
-            last = paste(next.get());
-            taken.add(kind + " " + last.code());
+            last = paste(kind, Status.arguments(next.get()));
             Truth after = settled.get();
             Map<String, String> unsavedAfter = cannotSave.apply(after);
             harm(kind, now, unsaved, after, unsavedAfter);
@@ -135,6 +144,60 @@ final class AdviceLoop {
             wrong.forEach(w -> problems.add("after the advice, " + w));
         }
         return new Followed(taken, problems, limits, printed.toString());
+    }
+
+    /// Removes the cause, starts the crashed nodes and reloads the rest. Whoever can't remove it goes back first, or else stops the client.
+    private Result cureOutage(Result advice, Client client) {
+        Optional<JsonNode> back =
+                advice.json()
+                        .path("next")
+                        .valueStream()
+                        .filter(n -> n.path("kind").asString().equals("GO_BACK"))
+                        .findFirst();
+        if (!mends && back.isPresent()) {
+            Result result = paste("GO_BACK", Status.arguments(back.get()));
+            restart();
+            return result;
+        }
+        if (mends) {
+            laboratory.restorePrograms(played.scenario());
+        } else {
+            client.close();
+        }
+        restart();
+        Optional<List<String>> rest = rest(advice);
+        if (mends && rest.isPresent()) {
+            return paste("CONTINUE", rest.get());
+        }
+        if (!mends && played.scenario().move()) {
+            return type("GO_BACK", List.of("back", played.plan().id().value(), "--yes"));
+        }
+        return type("CHECK", Status.COMMAND);
+    }
+
+    /// Finds the command that is printed for the time after the check.
+    private static Optional<List<String>> rest(Result advice) {
+        return advice.err()
+                .lines()
+                .filter(line -> line.contains(" reload --continue "))
+                .findFirst()
+                .map(line -> Stream.of((line.strip() + " --yes").split(" ")).skip(1).toList());
+    }
+
+    /// The advice says that a node may crash once more.
+    private void restart() {
+        for (int starts = 0; starts < 2; starts++) {
+            taken.add(RESTART);
+            try {
+                cluster.restart();
+            } catch (UncheckedIOException e) {
+                printed.append("a node ended while it was unsealed: ").append(e).append('\n');
+            }
+            if (settled.get().crashed().isEmpty()) {
+                cluster.settled();
+                return;
+            }
+        }
     }
 
     private static boolean lostAnswer(ReloadRun run) {
@@ -189,11 +252,21 @@ final class AdviceLoop {
     }
 
     /// The new shell knows only the token.
-    private Result paste(JsonNode next) {
-        List<String> arguments = new ArrayList<>(Status.arguments(next));
-        arguments.add("--json");
-        printed.append("$ ").append(next.path("command").asString()).append('\n');
-        return keep(laboratory.shell(folder, token()).run(arguments));
+    private Result paste(String kind, List<String> command) {
+        List<String> arguments = Stream.concat(command.stream(), Stream.of("--json")).toList();
+        return take(kind, command, laboratory.shell(folder, token()).run(arguments));
+    }
+
+    /// Runs a command that the advice only describes.
+    private Result type(String kind, List<String> command) {
+        String namespace = played.scenario().first().namespace();
+        return take(kind, command, laboratory.command(folder, namespace, token(), command));
+    }
+
+    private Result take(String kind, List<String> command, Result result) {
+        taken.add(kind + " " + result.code());
+        printed.append("$ reseat ").append(String.join(" ", command)).append('\n');
+        return keep(result);
     }
 
     private Result keep(Result result) {

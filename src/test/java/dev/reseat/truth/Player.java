@@ -187,7 +187,7 @@ final class Player {
                             AdviceLoop.Followed.NONE);
             return played.with(
                     new AdviceLoop(laboratory, played, folder, this::settled, this::cannotSave)
-                            .follow(witness, trouble));
+                            .follow(witness, trouble, client));
         }
     }
 

@@ -23,7 +23,8 @@ final class PredictionRules {
 
     List<String> problems() {
         List<String> problems = new ArrayList<>();
-        if (!played.scenario().fault().restartsPlugins()) {
+        // A node that loses its quorum restarts everything, which HarmRules counts.
+        if (!played.scenario().fault().restartsPlugins() && played.settled().quorum()) {
             Set<Spot> announced = announced();
             for (Spot spot : played.settled().all().keySet()) {
                 if (hit(spot) && !announced.contains(spot) && !othersMayRestart(spot.node())) {

@@ -168,6 +168,7 @@ final class VerdictRules {
     private Optional<String> waiting(Spot spot, CellRef place) {
         boolean mayRestart =
                 played.run().touched(place)
+                        || !played.settled().quorum()
                         || played.scenario().fault().restartsPlugins()
                         || new PredictionRules(played).othersMayRestart(spot.node())
                         || (played.before().at(spot) instanceof State.Alive before
