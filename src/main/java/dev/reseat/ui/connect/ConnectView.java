@@ -88,6 +88,7 @@ public final class ConnectView extends HBox {
         // Saved connections come first. Without any, the practice cluster does.
         none.subscribe(first -> (first ? practice : cards).toBack());
         ScrollPane scroll = PanelWidgets.scroll(content);
+        scroll.getStyleClass().add("bar-outside");
         VBox.setVgrow(scroll, Priority.ALWAYS);
         VBox side = PanelWidgets.column("connect-side", top, sentence, scroll);
         keepWidth(side, widthProperty());

@@ -3,13 +3,14 @@ package dev.reseat.ui.kit;
 import javafx.geometry.Orientation;
 import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.Region;
 
 /// A pane that is as high as its content, and scrolls up and down if the window is too low for that.
 public final class FittedScroll extends ScrollPane {
-    public FittedScroll(Node content) {
+    public FittedScroll(Region content) {
         super(content);
-        getStyleClass().add("fitted-scroll");
-        PanelWidgets.upAndDown(this);
+        getStyleClass().add("bar-outside");
+        PanelWidgets.upAndDown(this, content);
     }
 
     /// Scrolls so that a part of the content begins at the top, as far as possible.

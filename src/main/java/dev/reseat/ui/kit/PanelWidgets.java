@@ -5,8 +5,8 @@ import dev.reseat.ui.text.Tone;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import javafx.beans.binding.Bindings;
 import javafx.collections.FXCollections;
-import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ChoiceBox;
@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
 /// Small widgets for the side panels.
 public final class PanelWidgets {
     private static final List<String> LOOKS = List.of("primary", "danger-button");
-    private static final PseudoClass SCROLLS = PseudoClass.getPseudoClass("scrolls");
 
     private PanelWidgets() {}
 
@@ -161,21 +160,29 @@ public final class PanelWidgets {
         return column;
     }
 
-    /// Creates a pane that scrolls only up and down. Its content is in the state `scrolls` while there is a scroll bar.
-    public static ScrollPane scroll(Node content) {
+    /// Creates a pane that scrolls only up and down. The scroll bar stands in the content's right margin, or with the style
+    /// class `bar-outside` beside the pane.
+    public static ScrollPane scroll(Region content) {
         ScrollPane scroll = new ScrollPane(content);
-        upAndDown(scroll);
+        upAndDown(scroll, content);
         return scroll;
     }
 
-    static void upAndDown(ScrollPane scroll) {
-        Node content = scroll.getContent();
+    /// Keeps the content's width with or without a scroll bar. Otherwise the bar could change the height that decides about it.
+    static void upAndDown(ScrollPane scroll, Region content) {
         scroll.setFitToWidth(true);
         scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
-        scroll.viewportBoundsProperty()
-                .subscribe(seen ->
-                        content.pseudoClassStateChanged(
-                                SCROLLS, seen.getWidth() < scroll.getWidth()));
+        content.minWidthProperty()
+                .bind(
+                        Bindings.createDoubleBinding(
+                                () ->
+                                        scroll.getWidth()
+                                                - scroll.snappedLeftInset()
+                                                - scroll.snappedRightInset(),
+                                scroll.widthProperty(),
+                                scroll.insetsProperty()));
+        // a touchpad could still scroll to the margin below the bar
+        scroll.hvalueProperty().subscribe(_ -> scroll.setHvalue(0));
     }
 
     /// Creates a button that wraps, because names of nodes can be long. JavaFX would hide an underscore in a name, and take the next

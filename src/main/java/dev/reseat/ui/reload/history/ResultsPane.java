@@ -64,6 +64,7 @@ final class ResultsPane extends VBox {
         recent.setMinWidth(USE_PREF_SIZE);
         events = new EventList(zone, "reload-events");
         ScrollPane sent = PanelWidgets.scroll(PanelWidgets.column("reload-parts", requests, ids));
+        sent.getStyleClass().add("bar-outside");
         lower = new StackPane(events, sent);
         VBox.setVgrow(empty, Priority.ALWAYS);
         part.subscribe(now -> {
