@@ -6,8 +6,10 @@ import dev.reseat.session.VersionOptions.Wanted;
 import dev.reseat.ui.kit.SteadyChoice.Item;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.Versions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Lists a plan's versions: the one that the mounts have, each other one, and last a change of the pin alone. Pure.
@@ -44,6 +46,19 @@ record VersionList(VersionOptions offered) {
             return Wanted.AS_SET;
         }
         return items().stream().map(Item::value).filter(wanted::isLike).findFirst().orElse(null);
+    }
+
+    /// Finds the highest version that hasn't failed, if it is newer than one of these builds and older than none.
+    Optional<String> newerThan(List<PluginBuild> started) {
+        return offered.versions().stream()
+                .filter(v -> !new PluginBuild(v, "").builtin() && !offered.failed().contains(v))
+                .findFirst()
+                .filter(v -> started.stream().anyMatch(b -> isBelow(b.version(), v)))
+                .filter(v -> started.stream().noneMatch(b -> isBelow(v, b.version())));
+    }
+
+    private static boolean isBelow(String version, String other) {
+        return Versions.LOWEST_FIRST.compare(version, other) < 0;
     }
 
     boolean mayPin() {

@@ -16,7 +16,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
+import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
 /// Lets the user choose the version that the selected mounts move to, or register a new one.
@@ -25,6 +27,9 @@ final class VersionOptionsView extends VBox {
     private final SteadyChoice<Wanted> choice = new SteadyChoice<>("reload-version", _ -> choose());
     private final Button create;
     private final Label note = PlanOptionsView.note("reload-version-note");
+    private final Hyperlink newer = PanelWidgets.link("reload-version-newer", "", () -> {});
+    private final HBox newerRow =
+            PanelWidgets.row("plan-row", PanelWidgets.label("", "plan-name"), newer);
     private final CheckBox pin = new CheckBox();
     private Optional<VersionOptions> offered = Optional.empty();
 
@@ -46,7 +51,11 @@ final class VersionOptionsView extends VBox {
         create.setAccessibleText(Messages.text("reload.version.new.say"));
         create.setMinWidth(USE_PREF_SIZE);
         getChildren()
-                .setAll(PlanOptionsView.row("reload.version", choice.control(), create), pin, note);
+                .setAll(
+                        PlanOptionsView.row("reload.version", choice.control(), create),
+                        newerRow,
+                        pin,
+                        note);
     }
 
     private void choose() {
@@ -64,6 +73,7 @@ final class VersionOptionsView extends VBox {
     /// @param whyNot the reason to show if there is no choice
     void show(ReloadPlan plan, Optional<VersionOptions> now, String whyNot) {
         offered = now;
+        Visibility.show(newerRow, false);
         Visibility.show(create, now.isPresent());
         choice.control().setDisable(now.isEmpty());
         note.setText(
@@ -81,6 +91,13 @@ final class VersionOptionsView extends VBox {
             VersionList list = new VersionList(o);
             Wanted selected = list.itemFor(wanted);
             choice.show(list.items(), selected);
+            if (wanted.equals(Wanted.AS_SET)) {
+                list.newerThan(
+                                plan.mounts().stream()
+                                        .map(m -> ReloadPlan.starts(plan.choice(), m))
+                                        .toList())
+                        .ifPresent(version -> mention(o.plugin(), version));
+            }
             boolean moves =
                     selected != null
                             && selected.version() != null
@@ -89,5 +106,15 @@ final class VersionOptionsView extends VBox {
             pin.setSelected(wanted.pinning() == Pinning.SET);
             pin.setText(Messages.text("reload.version.pin", o.plugin().name()));
         });
+    }
+
+    private void mention(ReloadTarget.OfPlugin plugin, String version) {
+        newer.setText(Messages.text("reload.version.newer", version));
+        newer.setOnAction(_ -> {
+            // the link disappears
+            choice.control().requestFocus();
+            options.moveTo(plugin, version);
+        });
+        Visibility.show(newerRow, true);
     }
 }
