@@ -7,6 +7,7 @@ import dev.reseat.ui.board.model.BoardColumn;
 import dev.reseat.ui.board.model.BoardPlan;
 import dev.reseat.ui.board.model.BoardState;
 import dev.reseat.ui.board.model.ScrollPosition;
+import dev.reseat.ui.state.DetailsHistory;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -113,7 +114,7 @@ public final class BoardKeyboard {
     }
 
     /// Moves the focus to the next mount with a problem. After the last one come the unreadable namespaces and the nodes, then the
-    /// first mount again. Expands the group that contains the target.
+    /// first mount again. Expands the group that contains the target, and shows its details.
     ///
     /// @param step 1 for forward, -1 for backward
     public void nextProblem(int step) {
@@ -137,7 +138,11 @@ public final class BoardKeyboard {
             board.show(mount.getAsInt());
         } else if (!ahead.isEmpty()) {
             board.focus(ahead.getFirst());
+        } else {
+            return;
         }
+        DetailsHistory details = board.model().details();
+        board.focused().flatMap(Element::target).ifPresentOrElse(details::inspect, details::close);
     }
 
     /// Returns the number of the focused row, or of the one next to the focused element.

@@ -2,6 +2,8 @@ package dev.reseat.ui.board;
 
 import dev.reseat.ui.board.content.Element;
 import dev.reseat.ui.board.model.BoardState;
+import dev.reseat.ui.state.DetailsHistory;
+import java.util.Optional;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
@@ -14,6 +16,9 @@ final class BoardMouse {
     private final BoardState board;
     private final BoardKeyboard keyboard;
     private boolean onStrip;
+
+    /// The element of the first click, which can move the cards by closing a result.
+    private Optional<Element> first = Optional.empty();
 
     BoardMouse(BoardSurface surface, BoardKeyboard keyboard) {
         this.surface = surface;
@@ -53,23 +58,35 @@ final class BoardMouse {
         if (onStrip || e.getButton() != MouseButton.PRIMARY || !e.isStillSincePress()) {
             return;
         }
-        surface.at(e.getX(), e.getY()).ifPresent(element -> clicked(element, e));
+        if (e.getClickCount() != 2 || first.filter(element -> !element.turns()).isEmpty()) {
+            first = surface.at(e.getX(), e.getY());
+        }
+        first.ifPresent(element -> clicked(element, e));
     }
 
     private void clicked(Element element, MouseEvent e) {
         boolean twice = e.getClickCount() == 2;
+        DetailsHistory details = board.model().details();
+        boolean browses = details.isOpen() && element instanceof Element.OfMount;
         if (e.isShiftDown()) {
             board.selection().to(element);
         } else if (e.isShortcutDown() || e.isControlDown()) {
             board.selection().toggle(element);
         } else if (element.turns()) {
             keyboard.enter(element);
+        } else if (element.target().isPresent() && (browses || surface.onInfo(element, e.getX()))) {
+            element.target().ifPresent(details::inspect);
         } else if (twice) {
             if (element instanceof Element.OfMount) {
                 // undo the selection change of the first click
                 board.selection().toggle(element);
             }
             keyboard.enter(element);
+        } else if (element.paths().isEmpty()) {
+            element.target().ifPresent(details::offer);
+        } else if (details.isOpen()) {
+            // shows the plan of a plugin that was selected already
+            board.model().selection().set(element.paths());
         } else if (element instanceof Element.OfPlugin) {
             board.selection().only(element);
         } else {

@@ -22,6 +22,7 @@ import java.util.Optional;
 import javafx.geometry.Orientation;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.AccessibleRole;
+import javafx.scene.Cursor;
 import javafx.scene.SnapshotParameters;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.control.ScrollBar;
@@ -46,6 +47,7 @@ final class BoardSurface extends Region {
     private boolean following;
     // tooltip of the minimap at the mouse position
     private String tick = "";
+    private boolean pointsAtInfo;
 
     BoardSurface(BoardModel model) {
         this.board = new BoardState(model, this::changed);
@@ -139,6 +141,13 @@ final class BoardSurface extends Region {
                 .filter(e -> e.indent() == 0 || x >= columns.mounts().left() + e.indent() * unit());
     }
 
+    /// Returns true if a position on a card belongs to the icon that opens its details.
+    boolean onInfo(Element element, double x) {
+        Columns.Band band =
+                element instanceof Element.OfPlugin ? columns().plugins() : columns().mounts();
+        return element.hasInfo() && x >= band.right() - CardWidths.right(element) * unit();
+    }
+
     /// Updates texts and layout. Does nothing while another screen is shown.
     private void changed() {
         if (getScene() == null) {
@@ -160,14 +169,20 @@ final class BoardSurface extends Region {
 
     void point(double x, double y) {
         tick = strip().filter(s -> s.band().has(x)).map(s -> reasons.of(s, y)).orElse("");
-        board.point(at(x, y));
+        Optional<Element> pointed = at(x, y);
+        pointsAtInfo = pointed.filter(element -> onInfo(element, x)).isPresent();
+        setCursor(pointsAtInfo ? Cursor.HAND : null);
+        board.point(pointed);
         // the hovered element stays the same between minimap ticks, so update the tooltip here
         showTooltip();
     }
 
     /// Shows a tooltip with the state of the hovered element.
     private void showTooltip() {
-        String why = board.pointedAt().map(reasons::of).orElse(tick);
+        String why =
+                pointsAtInfo
+                        ? Messages.text("board.menu.details")
+                        : board.pointedAt().map(reasons::of).orElse(tick);
         if (why.isEmpty()) {
             tooltip.hide();
             Tooltip.uninstall(this, tooltip);

@@ -8,6 +8,7 @@ import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.kit.Page;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.card.CardStack;
+import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountFilter;
@@ -29,6 +30,9 @@ public final class BoardView extends VBox implements Page {
     private final ObservableValue<Boolean> panelInSight;
     private final CardStack stage = new CardStack("board-stage-line", this::focusContent);
     private final EmptyState empty = new EmptyState(Icon.BOARD);
+
+    /// The item that gets the cursor as soon as the filters show it.
+    private Optional<DetailsTarget> sought = Optional.empty();
 
     /// @param panelInSight true while the side panel shows the run, so that the board needs no line about it
     public BoardView(
@@ -78,6 +82,7 @@ public final class BoardView extends VBox implements Page {
                 noMounts && (filtered || surface.state().scrolled().plan().nodeCards().isEmpty());
         // hide it by opacity, so that it keeps the focus
         surface.setOpacity(nothing ? 0 : 1);
+        seek();
         if (surface.isFocused()) {
             keyboard.begin();
         }
@@ -124,5 +129,27 @@ public final class BoardView extends VBox implements Page {
     public void focusContent() {
         surface.requestFocus();
         keyboard.begin();
+    }
+
+    @Override
+    public void moveCursorTo(DetailsTarget item) {
+        sought = Optional.of(item);
+        seek();
+        if (sought.isPresent()) {
+            model.showAll();
+        }
+    }
+
+    private void seek() {
+        if (sought.equals(model.details().openedProperty().get())
+                && sought.orElse(null) instanceof DetailsTarget.OfMount(var path)) {
+            model.picture()
+                    .all()
+                    .number(path)
+                    .ifPresent(number -> {
+                        sought = Optional.empty();
+                        surface.state().show(number);
+                    });
+        }
     }
 }

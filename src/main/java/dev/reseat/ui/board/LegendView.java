@@ -27,6 +27,7 @@ public final class LegendView extends VBox {
             case PIN -> line(glyph, Tone.NEUTRAL, "board.mark.pinned");
             case UNVERSIONED -> line(glyph, Tone.NEUTRAL, "board.mark.unversioned");
             case UNKNOWN -> line(glyph, Tone.NEUTRAL, "board.mark.unknown");
+            case INFO -> line(glyph, Tone.NEUTRAL, "board.menu.details");
             case OPEN, FOLDED -> Stream.empty();
         };
     }

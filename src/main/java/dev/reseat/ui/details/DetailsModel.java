@@ -293,7 +293,7 @@ public final class DetailsModel implements DetailsActions {
 
     @Override
     public void toggle(List<MountPath> mounts) {
-        selection.toggle(mounts);
+        selection.toggleQuietly(mounts);
     }
 
     /// Connects the details to the window. Call it before they are shown.

@@ -1,5 +1,6 @@
 package dev.reseat.ui.kit;
 
+import dev.reseat.ui.state.DetailsTarget;
 import javafx.scene.layout.Region;
 
 /// The methods that the window needs of every screen.
@@ -9,4 +10,7 @@ public interface Page {
     void focusFilter();
 
     void focusContent();
+
+    /// Moves the cursor to an item, if the screen lists such items.
+    default void moveCursorTo(DetailsTarget item) {}
 }

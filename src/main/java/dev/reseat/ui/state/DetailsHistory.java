@@ -3,6 +3,7 @@ package dev.reseat.ui.state;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -20,6 +21,7 @@ public final class DetailsHistory {
     private final List<DetailsTarget> way = new ArrayList<>();
     private int at = -1;
     private Runnable wanted = () -> {};
+    private BooleanSupplier panelFree = () -> true;
 
     /// Opens an item. If it is already open, focuses it.
     public void open(DetailsTarget thing) {
@@ -34,6 +36,30 @@ public final class DetailsHistory {
         }
         at = way.size() - 1;
         show();
+    }
+
+    /// Shows an item, in place of the open one if there is any. The focus stays where it is.
+    public void inspect(DetailsTarget thing) {
+        if (isOpen()) {
+            follow(thing);
+        } else {
+            open(thing);
+        }
+    }
+
+    /// Like [#inspect], for a click that may mean something else. It never covers a run that has to stay.
+    public void offer(DetailsTarget thing) {
+        if (isOpen() || panelFree.getAsBoolean()) {
+            inspect(thing);
+        }
+    }
+
+    public void acceptOffersWhile(BooleanSupplier free) {
+        panelFree = free;
+    }
+
+    public boolean isOpen() {
+        return opened.get().isPresent();
     }
 
     /// Replaces the open item, for example as arrow keys move through a table. Adds no entry to the history.

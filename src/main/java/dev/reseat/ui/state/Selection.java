@@ -15,6 +15,13 @@ public final class Selection {
     private final ReadOnlyObjectWrapper<Set<MountPath>> mounts =
             new ReadOnlyObjectWrapper<>(Set.of());
 
+    private Runnable picked = () -> {};
+
+    /// Sets the action that follows each choice of mounts, also if they were selected already.
+    public void whenPicked(Runnable action) {
+        picked = action;
+    }
+
     /// The selected mounts; an immutable set, replaced on each change.
     public ReadOnlyObjectProperty<Set<MountPath>> mountsProperty() {
         return mounts.getReadOnlyProperty();
@@ -27,6 +34,13 @@ public final class Selection {
 
     public void set(Collection<MountPath> paths) {
         show(new HashSet<>(paths));
+        announce();
+    }
+
+    private void announce() {
+        if (!mounts().isEmpty()) {
+            picked.run();
+        }
     }
 
     private void show(Set<MountPath> selected) {
@@ -41,15 +55,22 @@ public final class Selection {
         Set<MountPath> next = new HashSet<>(mounts());
         next.addAll(paths);
         show(next);
+        announce();
     }
 
     /// Deselects these if all of them are selected; otherwise selects them all.
     public void toggle(Collection<MountPath> paths) {
-        if (mounts().containsAll(paths)) {
-            drop(paths);
-        } else {
-            add(paths);
+        toggleQuietly(paths);
+        announce();
+    }
+
+    /// Like [#toggle], but leaves the panel as it is.
+    public void toggleQuietly(Collection<MountPath> paths) {
+        Set<MountPath> next = new HashSet<>(mounts());
+        if (!next.addAll(paths)) {
+            paths.forEach(next::remove);
         }
+        show(next);
     }
 
     public void drop(Collection<MountPath> paths) {

@@ -18,6 +18,10 @@ public final class RowCheckboxes<R extends Row> {
         return row.selects().isEmpty() ? row.refusal() : "";
     }
 
+    public boolean any() {
+        return !selection.mounts().isEmpty();
+    }
+
     public boolean checked(R row) {
         List<MountPath> own = row.selects();
         return !own.isEmpty() && selection.mounts().containsAll(own);

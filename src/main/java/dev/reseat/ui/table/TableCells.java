@@ -235,6 +235,12 @@ public final class TableCells {
                     e.consume();
                 }
             });
+            // the row would show its details
+            setOnMouseClicked(e -> {
+                if (e.getClickCount() == 1) {
+                    e.consume();
+                }
+            });
             checkboxes.changes().addListener(_ -> showTick());
         }
 

@@ -1,5 +1,6 @@
 package dev.reseat.ui.table;
 
+import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.state.FxValue;
 import dev.reseat.ui.state.LatestOnlyWorker;
 import dev.reseat.ui.state.Threads;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import javafx.beans.InvalidationListener;
 import javafx.beans.Observable;
 import javafx.beans.property.IntegerProperty;
@@ -152,6 +154,21 @@ public final class TableData<R extends Row> {
     public void showAll() {
         clearFilters();
         facet.set(0);
+    }
+
+    /// Returns the place of an item among the shown rows; negative if none is about it.
+    public int placeOf(DetailsTarget item) {
+        return IntStream.range(0, rows.size())
+                .filter(i -> rows.get(i).elsewhere().isEmpty() && rows.get(i).target().equals(item))
+                .findFirst()
+                .orElse(-1);
+    }
+
+    /// Clears the filters if they hide an item.
+    public void uncover(DetailsTarget item) {
+        if (placeOf(item) < 0) {
+            showAll();
+        }
     }
 
     /// All current rows, including filtered ones.

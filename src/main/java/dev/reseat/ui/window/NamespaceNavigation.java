@@ -76,8 +76,8 @@ final class NamespaceNavigation {
         }
         going.mount()
                 .ifPresent(mount -> {
-                    window.open(new DetailsTarget.OfMount(mount));
                     window.selection().set(List.of(mount));
+                    window.open(new DetailsTarget.OfMount(mount));
                 });
     }
 

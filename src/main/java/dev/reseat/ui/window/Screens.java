@@ -36,6 +36,7 @@ final class Screens extends StackPane {
         setMinSize(0, 0);
         setAlignment(Pos.TOP_LEFT);
         model.screenProperty().subscribe(this::show);
+        model.whenFound(item -> page().moveCursorTo(item));
         // The split pane adds the screens to the window only in its first layout.
         sceneProperty()
                 .subscribe(scene -> {

@@ -60,6 +60,9 @@ public final class SidePanel extends StackPane {
     /// The divider's position when the user last pressed a mouse button.
     private double pressedAt;
 
+    /// True if the panel was hidden at the first click of a double click.
+    private boolean hiddenAtClick;
+
     /// @param screen the content beside or below the panel
     /// @param usual the content while no item is open
     /// @param preferences stores the width
@@ -77,6 +80,22 @@ public final class SidePanel extends StackPane {
         split.widthProperty().subscribe(this::keepWidth);
         split.addEventFilter(MouseEvent.MOUSE_PRESSED, _ -> pressedAt = split.getDividerPosition());
         split.addEventFilter(MouseEvent.MOUSE_RELEASED, _ -> rememberWidth());
+        split.addEventFilter(
+                MouseEvent.MOUSE_PRESSED,
+                e -> {
+                    if (e.getClickCount() == 1) {
+                        hiddenAtClick = !shows();
+                    }
+                });
+        // The first click can open the panel below the pointer, where the second must press
+        // nothing.
+        addEventFilter(
+                MouseEvent.ANY,
+                e -> {
+                    if (hiddenAtClick && e.getClickCount() > 1) {
+                        e.consume();
+                    }
+                });
         // An open item is closed by the window, which then hides the panel.
         screen.addEventHandler(
                 KeyEvent.KEY_PRESSED,

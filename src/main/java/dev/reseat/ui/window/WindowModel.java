@@ -29,6 +29,7 @@ import dev.reseat.vault.signin.SignIn;
 import dev.reseat.vault.snapshot.Assessment;
 import java.time.Clock;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
@@ -61,6 +62,7 @@ public final class WindowModel {
     private final ObjectProperty<Theme> theme = new SimpleObjectProperty<>(Theme.SYSTEM);
     private final ObjectProperty<Integer> textPercent = new SimpleObjectProperty<>(100);
     private Predicate<Runnable> mayLeave = _ -> true;
+    private Consumer<DetailsTarget> moveCursor = _ -> {};
 
     /// @param offer connection defaults from the user's environment
     public WindowModel(
@@ -92,7 +94,7 @@ public final class WindowModel {
         this.plugins = new PluginsModel(snapshots, services);
         this.nodes = new NodesModel(snapshots, services);
         this.details = new DetailsModel(selection, snapshots, detailsHistory, services);
-        this.palette = new PaletteModel(snapshots, services, this::open);
+        this.palette = new PaletteModel(snapshots, services, this::showFound);
         this.navigation = new NamespaceNavigation(this, session, services);
         this.addresses = new NodeAddresses(session, snapshots, services.remembered());
         addresses.elsewhereProperty().addListener((_, _, _) -> facts.tick());
@@ -271,6 +273,21 @@ public final class WindowModel {
             case DetailsTarget.OfNode _ -> go(Screen.NODES);
         }
         detailsHistory.open(item);
+    }
+
+    private void showFound(DetailsTarget item) {
+        open(item);
+        if (screen.get() == Screen.MOUNTS) {
+            mounts.table().data().uncover(item);
+        } else if (screen.get() == Screen.NODES) {
+            nodes.table().data().uncover(item);
+        }
+        moveCursor.accept(item);
+    }
+
+    /// Sets the action that moves the cursor to an item which the search has found.
+    void whenFound(Consumer<DetailsTarget> action) {
+        moveCursor = action;
     }
 
     public void go(Screen next) {

@@ -8,6 +8,7 @@ import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.refresh.LiveState;
 import dev.reseat.ui.reload.model.PanelHost;
 import dev.reseat.ui.reload.version.NewVersionModel;
+import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountPath;
@@ -23,6 +24,11 @@ record WindowPanelHost(WindowModel window, NewVersionModel newVersion) implement
     @Override
     public void showResults() {
         window.go(Screen.RESULTS);
+    }
+
+    @Override
+    public void showDetails(MountPath mount) {
+        window.detailsHistory().open(new DetailsTarget.OfMount(mount));
     }
 
     @Override

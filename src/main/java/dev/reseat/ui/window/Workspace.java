@@ -12,6 +12,8 @@ import java.util.Optional;
 import javafx.beans.value.ObservableDoubleValue;
 import javafx.event.ActionEvent;
 import javafx.scene.Scene;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
 
@@ -79,6 +81,15 @@ final class Workspace extends StackPane {
         width.subscribe(_ -> arrange());
         model.textPercentProperty().addListener((_, _, _) -> arrange());
         reload.showIn(this);
+        PanelChoice choice = new PanelChoice(model, reload.reload(), reload.history());
+        work.addEventHandler(
+                KeyEvent.KEY_PRESSED,
+                e -> {
+                    if (e.getCode() == KeyCode.ESCAPE) {
+                        choice.escape();
+                    }
+                });
+        reload.history().whenChosen(() -> showPastRun(true));
         reload.history().openedProperty().map(Optional::isPresent).subscribe(this::showPastRun);
     }
 
@@ -135,7 +146,7 @@ final class Workspace extends StackPane {
     }
 
     private boolean showsItem() {
-        return model.detailsHistory().openedProperty().get().isPresent();
+        return model.detailsHistory().isOpen();
     }
 
     private void arrange() {

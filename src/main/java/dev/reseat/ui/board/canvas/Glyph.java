@@ -21,6 +21,8 @@ public enum Glyph {
     UNVERSIONED("M1 3V1H3M7 1H9V3M9 7V9H7M3 9H1V7", false),
     /// Unknown: question mark.
     UNKNOWN("M3 3.2C3 0.2 7.4 0.6 6.9 3.4C6.6 4.7 5 4.8 5 6.4M5 8.6V9.2", false),
+    /// Opens the details: letter i in a circle.
+    INFO("M5 -0.5A5.5 5.5 0 0 0 5 10.5A5.5 5.5 0 0 0 5 -0.5ZM5 5V7.2M5 2.6V2.7", false),
     /// Expanded group: solid triangle pointing down.
     OPEN("M1.5 2.5H8.5L5 8.2Z", true),
     /// Collapsed group: solid triangle pointing right.

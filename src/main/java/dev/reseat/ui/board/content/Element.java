@@ -165,6 +165,11 @@ public sealed interface Element {
         };
     }
 
+    /// Returns true if its card has an icon that opens the details, because a click elsewhere selects it.
+    default boolean hasInfo() {
+        return this instanceof OfPlugin || (this instanceof OfMount m && m.mount().selectable());
+    }
+
     /// The namespace to which it leads, if that is another one.
     default Optional<OtherNamespace> elsewhere() {
         return switch (this) {

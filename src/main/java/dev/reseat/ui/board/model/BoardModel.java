@@ -120,6 +120,10 @@ public final class BoardModel {
         element.target().ifPresent(details::follow);
     }
 
+    public DetailsHistory details() {
+        return details;
+    }
+
     /// Selects exactly the mounts of the current namespace in a filter.
     public void select(MountFilter filtered) {
         selection.set(

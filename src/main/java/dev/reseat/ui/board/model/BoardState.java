@@ -179,19 +179,16 @@ public final class BoardState {
         return standing.begun() && (over || !standing.done());
     }
 
-    /// Returns true if an element shows that it is selected. A reload hides that, because the user looks for what reloads now.
-    public boolean showsSelection(Element element) {
-        return model.runProperty()
-                .get()
-                .filter(r -> !r.over() || outdated(r) || runBadge(element).isPresent())
-                .isEmpty();
+    /// Returns true if cards show that they are selected. A reload hides that, because the user looks for what reloads now.
+    public boolean showsSelection() {
+        return model.runProperty().get().filter(run -> !run.over()).isEmpty();
     }
 
     /// Returns the visible selection.
     public SelectedParts shownSelection() {
-        boolean hidden =
-                model.runProperty().get().filter(r -> !r.over() || outdated(r)).isPresent();
-        return hidden ? new SelectedParts(scrolled.plan().all(), Set.of()) : selection.parts();
+        return showsSelection()
+                ? selection.parts()
+                : new SelectedParts(scrolled.plan().all(), Set.of());
     }
 
     public boolean reloads() {

@@ -10,8 +10,10 @@ public record CardWidths(Columns columns, TextSizes sizes) {
     /// Space at the left of a card's texts, in layout units.
     public static final double LEFT = 13;
 
-    /// Space at the right of a card's texts, in layout units.
-    public static final double RIGHT = 10;
+    /// Returns the space at the right of a card's texts, in layout units. The icon for the details stands there.
+    public static double right(Element element) {
+        return element.hasInfo() ? 25 : 10;
+    }
 
     /// Returns the lines of an element's card, each of which fits.
     CardLines lines(Element element) {
@@ -23,6 +25,6 @@ public record CardWidths(Columns columns, TextSizes sizes) {
                     case Element _ -> columns.mounts().indented(element.indent() * unit);
                 };
         boolean card = !(element instanceof Element.Heading);
-        return new CardLines(band.width() - (card ? LEFT + RIGHT : 0) * unit, unit, sizes);
+        return new CardLines(band.width() - (card ? LEFT + right(element) : 0) * unit, unit, sizes);
     }
 }

@@ -165,8 +165,7 @@ public record Cables(BoardState board, Columns columns, Highlighting light) {
                 light.pointed()
                         .map(p -> p.key().equals(name))
                         .orElseGet(() ->
-                                board.showsSelection(slot.element())
-                                        && light.selected().count(name, range) > 0);
+                                board.showsSelection() && light.selected().count(name, range) > 0);
         double edge = range.from() == 0 ? -BEYOND : board.scrolled().height() + BEYOND;
         double thick = SINGLE + (thickness(count) - SINGLE) / 2;
         cables.add(

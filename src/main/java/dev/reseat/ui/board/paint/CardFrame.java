@@ -26,12 +26,12 @@ record CardFrame(BoardCanvas brush, BoardState board, boolean focus) {
     }
 
     private boolean selected(Element e) {
-        return board.selection().selected(e) && board.showsSelection(e);
+        return board.selection().selected(e) && board.showsSelection();
     }
 
     /// Returns the color of an outline, which shows what is hovered or selected.
     BoardColor line(Element e, BoardColor usual) {
-        boolean some = board.selection().parts().of(e) > 0 && board.showsSelection(e);
+        boolean some = board.selection().parts().of(e) > 0 && board.showsSelection();
         return board.points(e) || some ? BoardColor.ACCENT : usual;
     }
 

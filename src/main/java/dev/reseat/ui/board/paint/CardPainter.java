@@ -40,7 +40,11 @@ record CardPainter(CardFrame frame) {
             frame.box(element, status, b, y, h);
         }
         double left = b.left() + CardWidths.LEFT * u;
-        texts(lines, left, b.right() - CardWidths.RIGHT * u, first, step);
+        texts(lines, left, b.right() - CardWidths.right(element) * u, first, step);
+        if (element.hasInfo()) {
+            BoardColor color = frame.board().points(element) ? BoardColor.ACCENT : BoardColor.CABLE;
+            Glyph.INFO.draw(frame.brush(), color, Math.rint(b.right() - 19 * u), first);
+        }
         icon(element, status, left, first);
         socket(element, status, b, y + h / 2);
     }

@@ -32,12 +32,11 @@ public final class HistoryModel implements OpenedRun {
     private final FxValue<Result> recent;
     private final ReadOnlyObjectWrapper<ShownRun> shown =
             new ReadOnlyObjectWrapper<>(new ShownRun.AtNow());
-    private final ObservableValue<Optional<Shown>> opened =
-            shown.map(now ->
-                    now instanceof ShownRun.AtPast(var run) ? Optional.of(run) : Optional.empty());
+    private final ObservableValue<Optional<Shown>> opened = shown.map(ShownRun::past);
     private final ReadOnlyObjectProperty<Optional<Connection>> connection;
     private final Supplier<Optional<RunId>> current;
     private final Runnable show;
+    private Runnable chosen = () -> {};
 
     /// The list of recent runs.
     ///
@@ -82,6 +81,7 @@ public final class HistoryModel implements OpenedRun {
         if (current.get().filter(run::equals).isPresent()) {
             now();
             show.run();
+            chosen.run();
             return;
         }
         ShownRun loading = new ShownRun.Message(Messages.text("past.reading"), "");
@@ -90,11 +90,50 @@ public final class HistoryModel implements OpenedRun {
         services.threads().ask(() -> read(run), found -> replace(loading, found));
     }
 
+    /// Shows a run in the panel, while the list stays.
+    void mark(RunId run) {
+        if (current.get().filter(run::equals).isPresent()) {
+            shown.set(new ShownRun.AtList(Optional.empty()));
+            chosen.run();
+            return;
+        }
+        // a new value also drops the answer to an earlier call
+        ShownRun loading = new ShownRun.AtList(opened.getValue());
+        shown.set(loading);
+        if (inPanel().filter(run::equals).isPresent()) {
+            chosen.run();
+            return;
+        }
+        services.threads()
+                .ask(
+                        () -> read(run),
+                        found -> {
+                            ShownRun next =
+                                    found.past().isPresent()
+                                            ? new ShownRun.AtList(found.past())
+                                            : found;
+                            replace(loading, next);
+                        });
+    }
+
+    /// Returns the run whose page the panel has.
+    Optional<RunId> inPanel() {
+        return opened.getValue().map(past -> past.view().run().plan().id()).or(current);
+    }
+
+    /// Sets the action that brings the page of a run into sight.
+    public void whenChosen(Runnable action) {
+        chosen = action;
+    }
+
     /// Compares by identity, so that the answer to an earlier call is dropped.
     @SuppressWarnings("ReferenceEquality")
     private void replace(ShownRun loading, ShownRun found) {
         if (shown.get() == loading) {
             shown.set(found);
+            if (found.past().isPresent()) {
+                chosen.run();
+            }
         }
     }
 
@@ -131,14 +170,18 @@ public final class HistoryModel implements OpenedRun {
     /// Shows a past run with what was found since, unless another one is open by now.
     @Override
     public void show(RunView later) {
-        if (shown.get() instanceof ShownRun.AtPast p && p.run().view().isSameRun(later)) {
-            shown.set(new ShownRun.AtPast(new Shown(later, true)));
+        if (opened.getValue().filter(past -> past.view().isSameRun(later)).isPresent()) {
+            Shown checked = new Shown(later, true);
+            shown.set(
+                    shown.get() instanceof ShownRun.AtList
+                            ? new ShownRun.AtList(Optional.of(checked))
+                            : new ShownRun.AtPast(checked));
         }
     }
 
     @Override
     public void list() {
-        shown.set(new ShownRun.AtList());
+        shown.set(new ShownRun.AtList(Optional.empty()));
         show.run();
         refresh();
     }

@@ -1,5 +1,6 @@
 package dev.reseat.ui.reload.history;
 
+import dev.reseat.reload.RunId;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.Journal.Summary;
 import dev.reseat.ui.kit.Badge;
@@ -58,6 +59,8 @@ final class RecentRunsPane extends VBox {
         buildList();
         getChildren().setAll(heading, body);
         history.recentProperty().subscribe(this::show);
+        history.shownProperty().subscribe(_ -> markShown());
+        model.stateProperty().map(s -> s.run().isPresent()).subscribe(_ -> markShown());
         history.connectionProperty()
                 .addListener((_, _, _) -> {
                     show(history.recentProperty().get());
@@ -73,15 +76,26 @@ final class RecentRunsPane extends VBox {
             LineCell<Summary> cell =
                     new LineCell<>(this::row, history.words()::accessible, _ -> {});
             cell.setOnMouseClicked(e -> {
-                if (e.getButton() == MouseButton.PRIMARY && e.getClickCount() == 2) {
+                if (e.getButton() != MouseButton.PRIMARY) {
+                    return;
+                }
+                if (e.getClickCount() == 2) {
                     open(cell.getItem());
+                } else {
+                    showMarked();
                 }
             });
             return cell;
         });
+        // on release, so that holding an arrow key reads only the last run
+        list.setOnKeyReleased(e -> {
+            if (e.getCode().isNavigationKey() || e.getCode() == KeyCode.SPACE) {
+                showMarked();
+            }
+        });
         list.setOnKeyPressed(e -> {
             if (e.getCode() == KeyCode.ENTER) {
-                open(list.getSelectionModel().getSelectedItem());
+                open(list.getFocusModel().getFocusedItem());
                 e.consume();
             }
         });
@@ -153,17 +167,38 @@ final class RecentRunsPane extends VBox {
         }
     }
 
-    /// Replaces the rows and keeps the selected run. If that is gone, selects the row at its position.
+    /// Replaces the rows and keeps the cursor on its run. If that is gone, it stays at its position.
     private void select(List<Summary> runs) {
-        @Nullable Summary before = list.getSelectionModel().getSelectedItem();
-        int place = Math.max(0, list.getSelectionModel().getSelectedIndex());
+        @Nullable Summary before = list.getFocusModel().getFocusedItem();
+        int place = Math.max(0, list.getFocusModel().getFocusedIndex());
         list.getItems().setAll(runs);
         int same =
                 IntStream.range(0, runs.size())
                         .filter(i -> before != null && runs.get(i).run().equals(before.run()))
                         .findFirst()
                         .orElse(Math.min(place, runs.size() - 1));
-        list.getSelectionModel().clearAndSelect(same);
+        list.getFocusModel().focus(same);
+        markShown();
+    }
+
+    private void showMarked() {
+        Summary marked = list.getSelectionModel().getSelectedItem();
+        if (marked != null) {
+            history.mark(marked.run());
+        }
+    }
+
+    /// Marks only the run that the panel shows, because its report must be about the marked row.
+    private void markShown() {
+        List<RunId> runs = list.getItems().stream().map(Summary::run).toList();
+        int place = history.inPanel().map(runs::indexOf).orElse(-1);
+        if (place >= 0) {
+            list.getSelectionModel().clearAndSelect(place);
+        } else {
+            int cursor = list.getFocusModel().getFocusedIndex();
+            list.getSelectionModel().clearSelection();
+            list.getFocusModel().focus(cursor);
+        }
     }
 
     private Node content(HistoryModel.Result recent) {

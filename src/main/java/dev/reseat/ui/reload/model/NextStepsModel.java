@@ -29,6 +29,8 @@ public final class NextStepsModel {
             new ReadOnlyObjectWrapper<>(NextSteps.NONE);
     private Optional<Question> asked = Optional.empty();
     private boolean open;
+    private boolean answered;
+    private Runnable onAnswer = () -> {};
     private final BooleanProperty reading = new SimpleBooleanProperty();
 
     /// Compares by identity, because a run and a snapshot can be large.
@@ -70,6 +72,7 @@ public final class NextStepsModel {
             Question question = new Question(on.get(), run, now.get());
             asked = Optional.of(question);
             if (same.isEmpty()) {
+                answered = false;
                 listed.set(waiting(run));
             }
             open = true;
@@ -105,9 +108,25 @@ public final class NextStepsModel {
         threads.fx()
                 .execute(() -> {
                     if (asked.filter(a -> a.isAbout(q.session(), q.run())).isPresent()) {
+                        answered = true;
                         listed.set(steps);
+                        onAnswer.run();
                     }
                 });
+    }
+
+    /// Returns the recommendation for a run, without asking for it. Empty until its first list is there.
+    @SuppressWarnings("ReferenceEquality") // as in Question
+    public Optional<Recommendation> recommendation(ReloadRun run) {
+        if (answered && asked.filter(q -> q.run() == run).isPresent()) {
+            return Optional.of(listed.get().best());
+        }
+        return Optional.empty();
+    }
+
+    /// Sets the action that follows each list, also an unchanged one.
+    public void whenAnswered(Runnable action) {
+        onAnswer = action;
     }
 
     /// Returns true while the list for the newest snapshot isn't there yet.

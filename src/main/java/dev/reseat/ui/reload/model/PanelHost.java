@@ -15,6 +15,8 @@ import javafx.scene.Node;
 public interface PanelHost {
     void showResults();
 
+    void showDetails(MountPath mount);
+
     void go(Namespace namespace);
 
     /// Registers a new version of a plugin, and passes it on.

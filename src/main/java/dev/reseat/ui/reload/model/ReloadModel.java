@@ -77,6 +77,9 @@ public final class ReloadModel {
     private Optional<PlanInput.Planned> offered = Optional.empty();
     private Optional<ReloadPlan> elsewhere = Optional.empty();
 
+    /// The mounts that were selected for the newest run.
+    private Set<MountPath> taken = Set.of();
+
     private long asked;
     private long answered;
 
@@ -306,6 +309,7 @@ public final class ReloadModel {
         ReloadPlan plan = approval.plan();
         refusal = Optional.empty();
         held.set(false);
+        taken = selection.mounts();
         state.set(new ReloadState.Starting(plan));
         shown.set(Optional.empty());
         // an earlier run may still report that its journal failed
@@ -331,6 +335,10 @@ public final class ReloadModel {
 
     /// Shows a run. After signing in again, it is the one that was shown before.
     public void show(RunView now) {
+        if (state.get() instanceof ReloadState.Starting) {
+            // from now on, a selection is for the next plan
+            selection.drop(taken);
+        }
         shown.set(Optional.of(now));
         state.set(now.over() ? new ReloadState.Ended(now) : new ReloadState.Running(now));
     }
@@ -349,14 +357,16 @@ public final class ReloadModel {
         feed.ifPresent(f -> f.tell(StartResult.Begun::stopWatching));
     }
 
-    /// Closes the verdict and returns to planning. If nothing failed, deselects the mounts that the run has handled. The
-    /// others stay selected.
+    /// Closes the verdict and returns to planning. Unless another selection waits, selects the mounts that the run hasn't
+    /// handled, or all of them after a failure.
     public void done() {
         if (state.get() instanceof ReloadState.Ended e) {
             ReloadRun run = e.view().run();
             state.set(new ReloadState.Nothing());
-            if (reaches(run.plan())) {
-                selection.drop(ChoiceBuilder.dealtWith(run));
+            if (reaches(run.plan()) && selection.mounts().isEmpty()) {
+                Set<MountPath> handled = ChoiceBuilder.dealtWith(run);
+                selection.set(taken.stream().filter(m -> !handled.contains(m)).toList());
+                assessmentProperty().get().ifPresent(selection::dropMissing);
             }
             options.reset();
             plan();
@@ -452,6 +462,10 @@ public final class ReloadModel {
         if (state.get() instanceof ReloadState.Ended e && e.view().isSameRun(later)) {
             show(later);
         }
+    }
+
+    public ReadOnlyObjectProperty<Set<MountPath>> selectedProperty() {
+        return selection.mountsProperty();
     }
 
     public NextStepsModel nextSteps() {

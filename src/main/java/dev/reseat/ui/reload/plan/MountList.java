@@ -1,15 +1,19 @@
 package dev.reseat.ui.reload.plan;
 
 import dev.reseat.reload.ReloadTarget.Connections.Config;
+import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.kit.PairPane;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import javafx.collections.FXCollections;
 import javafx.css.PseudoClass;
 import javafx.geometry.Orientation;
+import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
@@ -17,6 +21,8 @@ import javafx.scene.control.ListView;
 import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseButton;
+import javafx.scene.layout.Pane;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextAlignment;
 import javafx.scene.text.TextFlow;
@@ -31,39 +37,50 @@ public final class MountList extends ListView<MountList.Item> {
     ///
     /// @param before gray words before `after`, which has the color of the tone
     /// @param movable the connection, if the user can take it in or leave it out
+    /// @param opens the mount whose details a click shows
     public record Item(
             String path,
             String before,
             String after,
             Tone tone,
             @Nullable Config movable,
-            boolean included) {
+            boolean included,
+            @Nullable MountPath opens) {
         /// Pairs a path with a few words in the color of the tone.
         public Item(String path, String words, Tone tone) {
             this(path, "", words, tone);
         }
 
         public Item(String path, String before, String after, Tone tone) {
-            this(path, before, after, tone, null, true);
+            this(path, before, after, tone, null, true, null);
+        }
+
+        Item opening(MountPath mount) {
+            return new Item(path, before, after, tone, movable, included, mount);
         }
     }
 
     public MountList(String id) {
-        this(id, (_, _) -> {});
+        this(id, (_, _) -> {}, _ -> {});
     }
 
     /// @param include receives a connection that the user takes in or leaves out
-    MountList(String id, BiConsumer<Config, Boolean> include) {
+    MountList(String id, BiConsumer<Config, Boolean> include, Consumer<MountPath> open) {
         setId(id);
         getStyleClass().add("mount-list");
         setAccessibleText(Messages.text("reload.mounts"));
-        setCellFactory(_ -> new Row(include));
+        setCellFactory(_ -> new Row(include, open));
         addEventFilter(
                 KeyEvent.KEY_PRESSED,
                 e -> {
                     Item item = getFocusModel().getFocusedItem();
                     if (e.getCode() == KeyCode.SPACE && item != null && item.movable() != null) {
                         include.accept(item.movable(), !item.included());
+                        e.consume();
+                    } else if (e.getCode() == KeyCode.ENTER
+                            && item != null
+                            && item.opens() != null) {
+                        open.accept(item.opens());
                         e.consume();
                     }
                 });
@@ -102,6 +119,7 @@ public final class MountList extends ListView<MountList.Item> {
 
     private static final class Row extends ListCell<Item> {
         private static final PseudoClass LAST = PseudoClass.getPseudoClass("last");
+        private static final PseudoClass OPENS = PseudoClass.getPseudoClass("opens");
 
         private final Label path = PanelWidgets.words("", "code");
         private final Text before = new Text();
@@ -110,8 +128,16 @@ public final class MountList extends ListView<MountList.Item> {
         private final PairPane pair = new PairPane(path, words).keepRight();
 
         private final CheckBox box = new CheckBox();
+        private final Node info = Icon.INFO.node(14);
+        private final Pane content = new Pane(pair, info);
 
-        Row(BiConsumer<Config, Boolean> include) {
+        Row(BiConsumer<Config, Boolean> include, Consumer<MountPath> open) {
+            setOnMouseClicked(e -> {
+                Item item = getItem();
+                if (e.getButton() == MouseButton.PRIMARY && item != null && item.opens() != null) {
+                    open.accept(item.opens());
+                }
+            });
             box.setFocusTraversable(false);
             box.setOnAction(_ -> {
                 Item item = getItem();
@@ -119,6 +145,7 @@ public final class MountList extends ListView<MountList.Item> {
                     include.accept(item.movable(), box.isSelected());
                 }
             });
+            pair.setManaged(false);
             words.setTextAlignment(TextAlignment.RIGHT);
             // as wide as the list
             setPrefWidth(0);
@@ -128,7 +155,9 @@ public final class MountList extends ListView<MountList.Item> {
         @Override
         protected void updateItem(@Nullable Item item, boolean empty) {
             super.updateItem(item, empty);
-            setGraphic(item == null ? null : pair);
+            setGraphic(item == null ? null : content);
+            info.setVisible(item != null && item.opens() != null);
+            pseudoClassStateChanged(OPENS, info.isVisible());
             setAccessibleText(null);
             pseudoClassStateChanged(LAST, getIndex() == getListView().getItems().size() - 1);
             if (item != null) {
@@ -163,18 +192,26 @@ public final class MountList extends ListView<MountList.Item> {
                 applyCss();
             }
             double inner = width - snappedLeftInset() - snappedRightInset();
-            return snappedTopInset() + pair.prefHeight(inner) + snappedBottomInset();
+            return snappedTopInset() + pair.prefHeight(inner - infoWidth()) + snappedBottomInset();
         }
 
         @Override
         protected void layoutChildren() {
             double x = snappedLeftInset();
             double y = snappedTopInset();
-            pair.resizeRelocate(
+            content.resizeRelocate(
                     x,
                     y,
                     fullWidth() - x - snappedRightInset(),
                     getHeight() - y - snappedBottomInset());
+            pair.resize(content.getWidth() - infoWidth(), content.getHeight());
+            info.relocate(
+                    content.getWidth() - info.prefWidth(-1) + 2,
+                    snapPositionY((content.getHeight() - info.prefHeight(-1)) / 2));
+        }
+
+        private double infoWidth() {
+            return info.isVisible() ? snapSizeX(info.prefWidth(-1) + 3) : 0;
         }
     }
 }

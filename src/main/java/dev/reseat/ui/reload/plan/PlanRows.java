@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -28,18 +29,28 @@ final class PlanRows {
         if (plan.choice().target() instanceof ReloadTarget.Connections move) {
             plan.connections().forEach(c -> rows.add(row(c, c.config())));
             move.leftOut()
-                    .forEach(
-                            c -> rows.add(new Item(c.toString(), out, "", Tone.NEUTRAL, c, false)));
+                    .forEach(c ->
+                            rows.add(
+                                    new Item(c.toString(), out, "", Tone.NEUTRAL, c, false, null)));
             rows.sort(Comparator.comparing(Item::path));
         } else {
-            rows.addAll(changed(plan));
-            plan.leftOut().forEach(l -> rows.add(new Item(l.path().value(), out, Tone.ATTENTION)));
+            rows.addAll(changed(plan, Item::opening));
+            plan.leftOut()
+                    .forEach(l ->
+                            rows.add(
+                                    new Item(l.path().value(), out, Tone.ATTENTION)
+                                            .opening(l.path())));
         }
         return rows;
     }
 
     /// Returns the mounts in their order, each followed by its connections.
     static List<Item> changed(ReloadPlan plan) {
+        return changed(plan, (row, _) -> row);
+    }
+
+    /// @param link completes a row with its mount
+    private static List<Item> changed(ReloadPlan plan, BiFunction<Item, MountPath, Item> link) {
         if (plan.mounts().isEmpty()) {
             return plan.connections().stream().map(c -> row(c, null)).toList();
         }
@@ -48,8 +59,9 @@ final class PlanRows {
                         .collect(Collectors.groupingBy(c -> c.config().engine()));
         List<Item> rows = new ArrayList<>();
         for (PlannedMount m : plan.mounts()) {
-            rows.add(row(m));
-            below.getOrDefault(m.path(), List.of()).forEach(c -> rows.add(row(c, null)));
+            rows.add(link.apply(row(m), m.path()));
+            below.getOrDefault(m.path(), List.of())
+                    .forEach(c -> rows.add(link.apply(row(c, null), m.path())));
         }
         return rows;
     }
@@ -65,6 +77,7 @@ final class PlanRows {
                 c.read()
                         ? c.plugin() + " " + words.lead()
                         : Messages.text("details.connections.nameOnly");
-        return new Item(c.config().toString(), lead, words.build(), Tone.SUCCESS, movable, true);
+        return new Item(
+                c.config().toString(), lead, words.build(), Tone.SUCCESS, movable, true, null);
     }
 }

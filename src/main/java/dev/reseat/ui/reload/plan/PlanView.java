@@ -56,7 +56,7 @@ public final class PlanView extends VBox {
     public PlanView(ReloadModel model, PanelHost host) {
         this.model = model;
         this.host = host;
-        this.mounts = new MountList("reload-mounts", model::include);
+        this.mounts = new MountList("reload-mounts", model::include, host::showDetails);
         this.tokenRefused = host.tokenRefused();
         this.send = PanelWidgets.primary("reload-review", "", model::review);
         this.options =

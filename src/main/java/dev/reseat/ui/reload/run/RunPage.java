@@ -5,6 +5,7 @@ import dev.reseat.reload.execute.CheckAgain;
 import dev.reseat.reload.state.StepState;
 import dev.reseat.session.NextSteps;
 import dev.reseat.session.Recommendation;
+import dev.reseat.text.Plurals;
 import dev.reseat.ui.kit.ClickGuard;
 import dev.reseat.ui.kit.Fold;
 import dev.reseat.ui.kit.PanelWidgets;
@@ -72,6 +73,7 @@ public final class RunPage extends VBox {
     private final ScrollPane scroll;
     private final StickyLine stickyButton;
     private final Label stopWords = PanelWidgets.muted("");
+    private final Label waiting = PanelWidgets.muted("");
     private final Button stop = new Button(Messages.text("reload.stop"));
     private final Button unwatch = new Button(Messages.text("reload.unwatch"));
     private final Button check;
@@ -128,6 +130,7 @@ public final class RunPage extends VBox {
         getChildren().setAll(scroll, footer());
 
         tick.setCycleCount(Animation.INDEFINITE);
+        model.selectedProperty().subscribe(_ -> showWaiting());
     }
 
     private VBox footer() {
@@ -138,10 +141,12 @@ public final class RunPage extends VBox {
         PanelWidgets.explain(unwatch, Messages.text("reload.unwatch.why"));
         unwatch.setOnAction(_ -> asked(Messages.text("reload.unwatch.asked"), model::stopWatching));
         stopWords.setId("reload-stop-words");
+        waiting.setId("reload-waiting");
+        Visibility.whileNotEmpty(waiting);
         HBox buttons =
                 PanelWidgets.row(
                         "reload-buttons", stop, unwatch, check, report, PanelWidgets.space(), done);
-        return PanelWidgets.column("reload-footer", stopWords, buttons);
+        return PanelWidgets.column("reload-footer", stopWords, waiting, buttons);
     }
 
     private void asked(String label, Runnable action) {
@@ -189,6 +194,7 @@ public final class RunPage extends VBox {
         RunCards page = new RunCards(shown, zone, actions);
         headline.show(page.headline(), shown.names());
         showFacts();
+        showWaiting();
         int node = showNodes(shown);
         Node focused = getScene() == null ? null : getScene().getFocusOwner();
         cards.show(page.cards(), shown.names());
@@ -207,6 +213,18 @@ public final class RunPage extends VBox {
             tick.play();
         } else {
             tick.stop();
+        }
+    }
+
+    private void showWaiting() {
+        int selected = model.selectedProperty().get().size();
+        if (now == null || now.past() || selected == 0) {
+            waiting.setText("");
+        } else {
+            waiting.setText(
+                    Messages.text(
+                            now.running() ? "run.waiting.running" : "run.waiting",
+                            Plurals.of(selected, "mount")));
         }
     }
 

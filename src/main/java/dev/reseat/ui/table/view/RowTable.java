@@ -2,6 +2,7 @@ package dev.reseat.ui.table.view;
 
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.DetailsHistory;
+import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.table.Column;
 import dev.reseat.ui.table.Row;
 import dev.reseat.ui.table.RowCheckboxes;
@@ -23,6 +24,7 @@ import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
+import javafx.scene.input.MouseEvent;
 import org.jspecify.annotations.Nullable;
 
 /// A table view of a [TableModel]. The model sorts and filters. The table keeps its selection by row identity when the rows are
@@ -46,6 +48,7 @@ public final class RowTable<R extends Row> extends TableView<R> {
     private int at = NOWHERE;
     private int gone = NOWHERE;
     private boolean swapping;
+    private Optional<DetailsTarget> sought = Optional.empty();
 
     public RowTable(
             TableModel<R> model,
@@ -125,6 +128,40 @@ public final class RowTable<R extends Row> extends TableView<R> {
         row.elsewhere().ifPresentOrElse(snapshots.mounts()::go, () -> details.open(row.target()));
     }
 
+    private void clicked(R row, MouseEvent e) {
+        boolean twice = e.getClickCount() == 2;
+        if (row.elsewhere().isPresent()) {
+            if (twice) {
+                open(row);
+            }
+        } else if (twice) {
+            details.inspect(row.target());
+        } else if (e.isShiftDown()
+                || e.isShortcutDown()
+                || checkboxes.filter(RowCheckboxes::any).isPresent()) {
+            follow(row);
+        } else {
+            details.offer(row.target());
+        }
+    }
+
+    /// Moves the cursor to the row of an item, as soon as the filters show it.
+    void moveCursorTo(DetailsTarget item) {
+        sought = Optional.of(item);
+        seek();
+    }
+
+    private void seek() {
+        int place = -1;
+        if (sought.equals(details.openedProperty().get())) {
+            place = sought.map(data::placeOf).orElse(-1);
+        }
+        if (place >= 0) {
+            sought = Optional.empty();
+            goOn(place);
+        }
+    }
+
     /// Shows the details of another row if they are open.
     private void follow(R row) {
         if (row.elsewhere().isEmpty()) {
@@ -169,6 +206,7 @@ public final class RowTable<R extends Row> extends TableView<R> {
             gone = at;
         }
         swapping = false;
+        seek();
     }
 
     void openFirst() {
@@ -208,17 +246,13 @@ public final class RowTable<R extends Row> extends TableView<R> {
         super.layoutChildren();
     }
 
-    /// Shows what is selected or has changed recently, and opens on a double click.
+    /// Shows what is selected or has changed recently, and opens on a click.
     private final class HighlightedRow extends TableRow<R> {
         HighlightedRow() {
             setOnMouseClicked(e -> {
                 R row = getItem();
                 if (row != null && e.getButton() == MouseButton.PRIMARY) {
-                    if (e.getClickCount() == 2) {
-                        open(row);
-                    } else if (e.getClickCount() == 1) {
-                        follow(row);
-                    }
+                    clicked(row, e);
                 }
             });
             checkboxes.ifPresent(c -> c.changes().addListener(_ -> highlight()));

@@ -8,6 +8,7 @@ import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.Segmented;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.DetailsHistory;
+import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.state.Selection;
 import dev.reseat.ui.table.Column;
 import dev.reseat.ui.table.Facet;
@@ -143,5 +144,10 @@ public final class TablePage<R extends Row> extends VBox implements Page {
     @Override
     public void focusContent() {
         focusTable();
+    }
+
+    @Override
+    public void moveCursorTo(DetailsTarget item) {
+        table.moveCursorTo(item);
     }
 }

@@ -226,10 +226,9 @@ class RunOverlayTest {
         assertEquals(1, board.reloadingNow().cardinality());
         board.showReloading();
         assertEquals(now.value(), Boards.focus(board));
-        assertFalse(
-                board.showsSelection(element(board, "kv/")), "its blue would hide the running one");
+        assertFalse(board.showsSelection(), "its blue would hide the running one");
         runs.done(0).stopped(ReloadEvent.Cause.PERSON, "Stopped by you.").closed();
-        assertTrue(board.showsSelection(element(board, "kv/")));
+        assertTrue(board.showsSelection());
     }
 
     private static String why(BoardState board, String name) {

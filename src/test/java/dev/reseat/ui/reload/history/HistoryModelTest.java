@@ -96,7 +96,7 @@ class HistoryModelTest {
         model.open(PARTIAL);
         model.list();
         waiting.runAll();
-        assertEquals(new ShownRun.AtList(), model.shownProperty().get());
+        assertEquals(new ShownRun.AtList(Optional.empty()), model.shownProperty().get());
     }
 
     @Test
