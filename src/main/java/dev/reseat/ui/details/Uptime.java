@@ -14,8 +14,10 @@ import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.TokenFacts;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -27,10 +29,13 @@ final class Uptime extends BackgroundQuery<Optional<Uptime.Result>> {
     /// After this time, the age of the answer is shown, because the node may have restarted since.
     private static final Duration FRESH = Duration.ofMinutes(2);
 
+    private static final DateTimeFormatter SECOND =
+            DateTimeFormatter.ofPattern("d MMM uuuu, HH:mm:ss", Locale.ENGLISH);
+
     /// A node's answer.
     ///
     /// @param start its start time, or why it didn't report it
-    record Result(NodeAddress node, Part<Instant> start, Instant at) {
+    record Result(NodeAddress node, Part<Instant> start, Instant at, ZoneId zone) {
         /// Returns start time and uptime as of the answer, or why the node didn't report them.
         List<Fact> facts(Instant now) {
             return start instanceof Part.Unreadable<Instant> u
@@ -56,8 +61,8 @@ final class Uptime extends BackgroundQuery<Optional<Uptime.Result>> {
                     : Messages.text("details.start.then", span, Durations.text(at, now));
         }
 
-        private static String seconds(Instant instant) {
-            return instant.truncatedTo(ChronoUnit.SECONDS).toString();
+        private String seconds(Instant instant) {
+            return SECOND.format(instant.atZone(zone));
         }
 
         private static Fact unseen(VaultFailure why) {
@@ -121,7 +126,12 @@ final class Uptime extends BackgroundQuery<Optional<Uptime.Result>> {
         about = Optional.of(node);
         Optional<Result> before = get();
         Supplier<Result> question =
-                () -> new Result(node, on.cluster().readStart(node), services.clock().instant());
+                () ->
+                        new Result(
+                                node,
+                                on.cluster().readStart(node),
+                                services.clock().instant(),
+                                services.clock().getZone());
         ask(debounce, List.of(question), a -> a.first().or(() -> before));
     }
 

@@ -58,7 +58,7 @@ public final class MountBadge {
     }
 
     private static Optional<BadgeText> badge(String word, Tone tone, String why) {
-        return Optional.of(new BadgeText(word, tone, why));
+        return Optional.of(new BadgeText(word, tone, LocalTimes.in(why)));
     }
 
     private static String sentence(String clause) {

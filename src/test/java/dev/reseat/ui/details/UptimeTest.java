@@ -91,7 +91,7 @@ class UptimeTest extends DetailsSetup {
         assertEquals(List.of(address(2)), asked);
         Fact fact = fact().orElseThrow();
         assertEquals("Up since", fact.name());
-        assertEquals(START.toString(), fact.value());
+        assertEquals("21 Nov 2026, 14:02:11", fact.value());
         assertEquals("3 days", span());
         assertTrue(fact.source().contains("/v1/sys/metrics"), fact::source);
         assertTrue(fact.source().contains(address(2).value()), fact::source);
@@ -109,7 +109,7 @@ class UptimeTest extends DetailsSetup {
         model.askRaw();
         run();
         assertEquals(List.of(address(2), address(2)), asked);
-        assertEquals(START.plusSeconds(60).toString(), fact().orElseThrow().value());
+        assertEquals("21 Nov 2026, 14:03:11", fact().orElseThrow().value());
         assertEquals("2 days", span());
     }
 

@@ -13,7 +13,7 @@ import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.ServerCertificate;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.signin.Login;
-import java.time.ZoneOffset;
+import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +38,8 @@ public record Problem(
         Optional<ServerCertificate> certificate,
         Optional<FormFix> fix,
         List<TextLine> steps) {
-    private static final DateTimeFormatter DAY = ServerDescription.DAY.withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter DAY =
+            ServerDescription.DAY.withZone(ZoneId.systemDefault());
 
     public Problem(String what, String tried, String advice, String words) {
         this(what, tried, advice, words, Optional.empty(), Optional.empty(), List.of());

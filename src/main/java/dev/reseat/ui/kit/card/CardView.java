@@ -7,6 +7,7 @@ import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.card.Card.Look;
 import dev.reseat.ui.kit.desktop.TextClipboard;
 import dev.reseat.ui.kit.popup.TabStops;
+import dev.reseat.ui.text.LocalTimes;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeNames;
 import dev.reseat.ui.text.Tone;
@@ -112,8 +113,8 @@ public final class CardView extends HBox {
         boolean banner = card.look() == Look.BANNER;
         Children.style(this, card.look().frame, card.tone().styleClass());
         setFocusTraversable(card.look() != Look.SECTION);
-        setAccessibleText(card.accessibleText());
-        title.setText(banner ? sentences(card) : card.title());
+        setAccessibleText(LocalTimes.in(card.accessibleText()));
+        title.setText(LocalTimes.in(banner ? sentences(card) : card.title()));
         Children.style(title, "label", card.look().heading);
         List<ButtonBase> actions = controls.show(card.actions(), this::control);
         Children.set(column, banner ? List.of(title) : content(actions));

@@ -4,6 +4,7 @@ import dev.reseat.ui.kit.Fold;
 import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.kit.PairPane;
 import dev.reseat.ui.kit.PanelWidgets;
+import dev.reseat.ui.text.LocalTimes;
 import dev.reseat.ui.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,7 @@ final class TextLineView extends HBox {
     /// @param id of the link that unfolds a quote
     TextLineView(TextLine line, int step, Function<Action, ButtonBase> controls, String id) {
         this.line = line;
-        this.text = PanelWidgets.words(line.text());
+        this.text = PanelWidgets.words(LocalTimes.in(line.text()));
         this.beside = PanelWidgets.words(line.beside(), "muted");
         getStyleClass().add("reload-line");
         setMinHeight(0);
@@ -102,7 +103,7 @@ final class TextLineView extends HBox {
                     case CODE -> "code";
                     default -> "plain";
                 };
-        Text words = new Text(line.text());
+        Text words = new Text(text.getText());
         words.getStyleClass().addAll("flow-text", style);
         flow.getChildren().add(words);
         for (Node link : links) {

@@ -51,10 +51,12 @@ final class ResultsPane extends VBox {
     private final StackPane lower;
     private final EmptyState empty = new EmptyState(Icon.HISTORY);
     private final Button recent;
+    private final ZoneId zone;
     private @Nullable ResultsTable table;
 
     /// @param list shows the history
     ResultsPane(ZoneId zone, Runnable list) {
+        this.zone = zone;
         getStyleClass().add("evidence-pane");
         verdict.setId("reload-evidence-verdict");
         counts.setId("reload-evidence-counts");
@@ -116,7 +118,7 @@ final class ResultsPane extends VBox {
                 focusContent();
             }
         }
-        ids.show(Stream.of(AuditTrail.of(run, IDS)).filter(c -> !c.empty()).toList());
+        ids.show(Stream.of(AuditTrail.of(run, IDS, zone)).filter(c -> !c.empty()).toList());
     }
 
     /// Shows a message instead of a run.

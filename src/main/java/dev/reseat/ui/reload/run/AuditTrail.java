@@ -10,6 +10,8 @@ import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.answer.Answer;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,7 +23,7 @@ public final class AuditTrail {
     private AuditTrail() {}
 
     /// Lists the newest ended requests. Omits those that never left this computer, because no log has them.
-    public static Card of(RunView shown, int most) {
+    public static Card of(RunView shown, int most, ZoneId zone) {
         ReloadRun run = shown.run();
         List<Step> ended =
                 run.plan().steps().stream()
@@ -47,7 +49,7 @@ public final class AuditTrail {
                 .with(TextLine.muted(Messages.text("reload.requestIds.none", without.size())))
                 .with(
                         without.stream()
-                                .map(s -> where(run.plan(), s, sent))
+                                .map(s -> where(run.plan(), s, sent, zone))
                                 .toArray(TextLine[]::new))
                 .with(TextLine.muted(Messages.text("reload.requestIds.more", earlier)));
     }
@@ -65,8 +67,9 @@ public final class AuditTrail {
         return sent;
     }
 
-    /// Formats step, UTC time of sending, path as in audit logs, and node.
-    private static TextLine where(ReloadPlan plan, Step step, Map<Integer, Instant> sent) {
+    /// Formats step, time of sending, path as in audit logs, and node. The time has its offset, because those logs are in UTC.
+    private static TextLine where(
+            ReloadPlan plan, Step step, Map<Integer, Instant> sent, ZoneId zone) {
         int node = plan.askedNode(step);
         return new TextLine(
                 TextLine.Mark.CODE,
@@ -74,7 +77,9 @@ public final class AuditTrail {
                         "reload.requestIds.where",
                         step.number() + 1,
                         sent.getOrDefault(step.number(), plan.origin().madeAt())
-                                .truncatedTo(ChronoUnit.SECONDS),
+                                .truncatedTo(ChronoUnit.SECONDS)
+                                .atZone(zone)
+                                .format(DateTimeFormatter.ISO_OFFSET_DATE_TIME),
                         step.wire().path().replaceFirst("^/v1/", ""),
                         node < 0 ? step.asked().value() : plan.nodes().get(node).name()));
     }

@@ -191,7 +191,7 @@ final class RunCards {
                 record.with(
                         TextLine.muted(RunSummary.verdict(run)),
                         TextLine.muted(RunSummary.second(RunSummary.begun(now.view()), zone))));
-        cards.add(AuditTrail.of(now.view(), most));
+        cards.add(AuditTrail.of(now.view(), most, zone));
         cards.removeIf(Card::empty);
         return cards;
     }

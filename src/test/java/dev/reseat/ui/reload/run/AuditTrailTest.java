@@ -11,6 +11,7 @@ import dev.reseat.reload.state.Progress;
 import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.vault.answer.Answer;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,10 @@ class AuditTrailTest {
     }
 
     private List<String> trail() {
-        return AuditTrail.of(RunView.of(new Progress(runs.run(), ""), events), 12).lines().stream()
+        return AuditTrail.of(
+                        RunView.of(new Progress(runs.run(), ""), events), 12, ZoneOffset.ofHours(2))
+                .lines()
+                .stream()
                 .map(TextLine::text)
                 .toList();
     }
@@ -55,11 +59,7 @@ class AuditTrailTest {
                 List.of(
                         "4f1c2b9e-8d0a-4c1e-9f00-000000000000",
                         "This step got no request ID. Search the audit log by time and path:",
-                        "Step 2: "
-                                + SampleCluster.READ
-                                        .plusSeconds(1)
-                                        .truncatedTo(java.time.temporal.ChronoUnit.SECONDS)
-                                + " · sys/plugins/reload/backend · bao-0"),
+                        "Step 2: 2026-11-24T16:02:12+02:00 · sys/plugins/reload/backend · bao-0"),
                 trail());
     }
 }
