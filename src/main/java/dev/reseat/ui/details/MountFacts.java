@@ -81,7 +81,7 @@ record MountFacts(
 
     private static List<Fact> facts(Assessment assessment, Assessed assessed) {
         Mount m = assessed.mount();
-        Optional<PluginBuild> running = Optional.ofNullable(m.running());
+        Optional<PluginBuild> running = Optional.ofNullable(m.running()).filter(b -> !b.blank());
         Optional<PluginBuild> next =
                 assessed.next() instanceof NextStart.Row row
                         ? Optional.of(row.plugin().build()).filter(b -> !b.equals(m.running()))

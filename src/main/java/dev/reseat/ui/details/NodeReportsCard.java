@@ -160,6 +160,9 @@ final class NodeReportsCard {
     }
 
     private State running(PluginBuild runs) {
+        if (runs.blank()) {
+            return new State(Tone.DANGER, Messages.text("mounts.state.lastReloadFailed"));
+        }
         if (mount.traits().failed(runs)) {
             return new State(Tone.DANGER, Messages.text("details.node.failed", runs.label()));
         }

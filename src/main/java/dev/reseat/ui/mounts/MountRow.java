@@ -131,7 +131,10 @@ public record MountRow(
 
     String running() {
         PluginBuild running = mount().running();
-        return running == null ? Messages.text("mounts.nothing") : running.label();
+        // connections never report a sha256
+        return running == null || (connection == null && running.blank())
+                ? Messages.text("mounts.nothing")
+                : running.label();
     }
 
     String sha256() {

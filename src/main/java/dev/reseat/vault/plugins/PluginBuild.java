@@ -36,6 +36,11 @@ public record PluginBuild(String version, String sha256) {
         return !builtin() && sha256.isEmpty() && !equals(UNTOLD);
     }
 
+    /// Returns true without version and sha256. A mount that reports this has failed to start, and runs no unversioned plugin.
+    public boolean blank() {
+        return version.isEmpty() && sha256.isEmpty();
+    }
+
     /// Label for the user: `builtin`, `unversioned`, or a version such as `v0.9.2`.
     public String label() {
         if (builtin()) {

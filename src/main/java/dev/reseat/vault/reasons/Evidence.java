@@ -41,7 +41,7 @@ record Evidence(ClusterSnapshot snapshot, Assessed assessed, NodeReports words) 
 
     /// Label of the version that runs according to the mount table.
     String runningLabel() {
-        return running().map(PluginBuild::label).orElse("unknown");
+        return running().map(b -> b.blank() ? "no plugin" : b.label()).orElse("unknown");
     }
 
     /// The build that would start, if the catalog has its row.

@@ -68,6 +68,9 @@ public record NodeReports(List<NodeReport> all) {
     }
 
     private static String label(PluginBuild build, boolean versionTells) {
+        if (build.blank()) {
+            return "no plugin";
+        }
         if (build.withoutSum()) {
             return build.label() + " without a sha256";
         }

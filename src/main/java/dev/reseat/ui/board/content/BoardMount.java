@@ -75,7 +75,7 @@ public record BoardMount(
     private static @Nullable BadgeText badge(Assessed assessed, Optional<BadgeText> setTo) {
         PluginBuild running = assessed.mount().running();
         BadgeText build =
-                running == null || running.builtin()
+                running == null || running.blank() || running.builtin()
                         ? null
                         : new BadgeText(running.label(), Tone.NEUTRAL, "");
         Optional<BadgeText> state = MountBadge.of(assessed.state());
@@ -83,7 +83,7 @@ public record BoardMount(
             case MountState.InOrder _ -> setTo.orElse(build);
             case MountState.Unknown _ -> build == null ? state.orElse(null) : build;
             case MountState.Down _, MountState.LastReloadFailed _ -> state.orElse(null);
-            case MountState _ when running == null -> state.orElse(null);
+            case MountState _ when running == null || running.blank() -> state.orElse(null);
             case MountState _ -> state.map(badge -> withBuild(running, badge)).orElse(null);
         };
     }

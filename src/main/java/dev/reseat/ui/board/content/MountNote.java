@@ -41,7 +41,7 @@ public record MountNote(@Nullable Glyph glyph, BadgeText badge) {
                             new BadgeText(Messages.text("plugins.pinned"), Tone.NEUTRAL, why)));
         }
         PluginBuild running = mount.running();
-        if (running != null && !running.builtin() && running.version().isEmpty()) {
+        if (running != null && !running.blank() && running.version().isEmpty()) {
             flags.add(unversioned("board.flag.unversioned.why"));
         }
         if (mount.builtin()) {

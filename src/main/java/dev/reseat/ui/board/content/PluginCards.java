@@ -49,7 +49,7 @@ record PluginCards(CatalogRows catalog, BoardConnections connections) {
                 ? connections.running(name, catalog.versions(name, true).pin())
                 : mounts.stream()
                         .flatMap(m -> Stream.ofNullable(m.assessed().mount().running()))
-                        .filter(b -> !b.version().isEmpty() || !b.sha256().isEmpty())
+                        .filter(b -> !b.blank())
                         .toList();
     }
 

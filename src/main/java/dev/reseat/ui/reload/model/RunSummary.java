@@ -134,6 +134,10 @@ public final class RunSummary {
         if (cell.log().proves() && !cell.changed() && cell.state() instanceof CellState.Verified) {
             return Messages.text("logs.reading", seen.label());
         }
+        if (before != null && before.blank()) {
+            return Messages.text(
+                    "reload.reading.changed", Messages.text("reload.nothing"), seen.label());
+        }
         return before == null || seen.equals(before)
                 ? Messages.text("reload.reading.same", seen.label())
                 : Messages.text("reload.reading.changed", before.label(), seen.label());
