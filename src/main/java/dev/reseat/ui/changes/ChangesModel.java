@@ -1,6 +1,7 @@
 package dev.reseat.ui.changes;
 
 import dev.reseat.profile.ClusterIdentity;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.state.FxValue;
@@ -44,6 +45,7 @@ public final class ChangesModel {
     private final FxValue<Shown> shown;
     private final Threads threads;
     private final LastSeen lastSeen;
+    private final OwnReloads own = new OwnReloads();
     private ChangeLog log = ChangeLog.NONE;
     private volatile Optional<Assessment> compared = Optional.empty();
     private volatile boolean remembers = true;
@@ -70,10 +72,16 @@ public final class ChangesModel {
         remembers = wanted;
     }
 
+    /// Notes a reload of this window, at its beginning and at its end. What it was meant to change is no news.
+    public void expect(ReloadRun run) {
+        own.add(run);
+    }
+
     /// Compares a snapshot with the previous one. Runs in the background, one snapshot at a time.
     private void follow(Optional<Assessment> picture) {
         if (picture.isEmpty()) {
             compared = Optional.empty();
+            own.clear();
             update(_ -> ChangeLog.NONE);
         } else if (SnapshotAge.of(picture.get().snapshot()).oneRead()) {
             ClusterSnapshot now = picture.get().snapshot();
@@ -90,7 +98,12 @@ public final class ChangesModel {
             }
             compared = earlier.map(e -> withNodesOf(e, picture.get())).or(() -> picture);
             if (earlier.isPresent()) {
-                List<Change> more = SnapshotComparison.of(earlier.get(), compared.get());
+                Instant last = earlier.get().snapshot().begunAt();
+                if (now.begunAt().isAfter(last)) {
+                    own.forgetEndedBefore(last);
+                }
+                List<Change> more =
+                        own.without(SnapshotComparison.of(earlier.get(), compared.get()));
                 update(l -> l.plus(more));
             }
             if (remembers) {

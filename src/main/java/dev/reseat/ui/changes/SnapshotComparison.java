@@ -109,8 +109,8 @@ final class SnapshotComparison {
     }
 
     /// Adds the sha256 only if the versions are the same.
-    private static String runs(@Nullable PluginBuild build, @Nullable PluginBuild other) {
-        if (build == null) {
+    static String runs(@Nullable PluginBuild build, @Nullable PluginBuild other) {
+        if (build == null || build.blank()) {
             return Messages.text("changes.notTold");
         }
         if (other == null
@@ -124,7 +124,7 @@ final class SnapshotComparison {
                 build.sha256().isEmpty() ? Messages.text("board.noSha256") : build.shortSha());
     }
 
-    private static String asks(String version) {
+    static String asks(String version) {
         return version.isEmpty() ? Messages.text("changes.noVersion") : version;
     }
 

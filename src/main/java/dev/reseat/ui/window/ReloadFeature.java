@@ -116,6 +116,7 @@ public final class ReloadFeature {
             window.go(Screen.RESULTS);
         }
         if (begun || ended) {
+            now.run().map(RunView::run).ifPresent(window.changes()::expect);
             // its page must not stay behind that of a past run
             history.now();
             readJournal(window);

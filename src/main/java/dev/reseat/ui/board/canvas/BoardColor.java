@@ -25,7 +25,6 @@ public enum BoardColor {
     DANGER,
     DANGER_SOFT,
     CHANGED,
-    CHANGED_SOFT,
     UNKNOWN,
     UNKNOWN_SOFT;
 

@@ -13,11 +13,8 @@ import org.jspecify.annotations.Nullable;
 record CardFrame(BoardCanvas brush, BoardState board, boolean focus) {
     void box(Element e, CardStatus status, Columns.Band b, double y, double h) {
         boolean blue = selected(e) || status.run().filter(RunBadge::reloading).isPresent();
-        boolean fresh = board.recentChanges().of(e) > 0;
-        BoardColor ground =
-                fresh
-                        ? BoardColor.CHANGED_SOFT
-                        : e instanceof Element.OfGroup ? BoardColor.GROUP : BoardColor.CARD;
+
+        BoardColor ground = e instanceof Element.OfGroup ? BoardColor.GROUP : BoardColor.CARD;
         BoardColor fill = blue ? BoardColor.CHOSEN : board.points(e) ? BoardColor.HOVER : ground;
         BoardColor problem = status.outline();
         BoardColor line = problem != null ? problem : line(e, BoardColor.LINE);
