@@ -38,7 +38,11 @@ public record VersionForm(
         Optional<InheritedSettings> inherited) {
     private static final Pattern VERSION =
             Pattern.compile("v?\\d+\\.\\d+\\.\\d+(-[0-9A-Za-z.-]+)?(\\+[0-9A-Za-z.-]+)?");
-    private static final Pattern SUM = Pattern.compile("(sha256:)?[0-9a-fA-F]{64}");
+
+    /// Matches a sum, also with the file's name that `sha256sum` prints after it. A second sum would leave open which one is meant.
+    private static final Pattern SUM =
+            Pattern.compile("(?:sha256:|\\\\)?(\\p{XDigit}{64})(?:\\h+(?!.*\\p{XDigit}{64}).+)?");
+
     private static final Pattern BLANK = Pattern.compile("[\\s\\p{Z}]");
     private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_]\\w*=.*");
 
@@ -117,7 +121,7 @@ public record VersionForm(
 
     /// Returns the entry without the values of arguments and variables.
     public CatalogEntry entry() {
-        String sum = sha256.strip().toLowerCase(Locale.ROOT).replaceFirst("^sha256:", "");
+        String sum = SUM.matcher(sha256.strip()).replaceFirst("$1").toLowerCase(Locale.ROOT);
         CatalogEntry entry =
                 new CatalogEntry(
                         type,

@@ -130,6 +130,9 @@ public final class NewVersionView extends Overlay {
             e.consume();
         });
         card.setOnDragDropped(this::drop);
+        for (TextField field : List.of(version, sum, command, image, source, name.input())) {
+            field.setOnAction(_ -> register.fire());
+        }
         inherited.setId("version-inherited");
         Visibility.whileNotEmpty(inherited);
         model.inheritedProperty().addListener((_, _, now) -> showInherited(now));
