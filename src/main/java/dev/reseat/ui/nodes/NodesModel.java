@@ -70,7 +70,7 @@ public final class NodesModel {
                 Column.words("role", "nodes.role", 76, (NodeRow r) -> r.node().role().label())
                         .filtered()
                         .worded(ids(NodeRole.values(), NodeRole::label)),
-                Column.words("seen", "nodes.seen", 116, (NodeRow r) -> r.seen().word())
+                Column.words("seen", "nodes.seen", 100, (NodeRow r) -> r.seen().word())
                         .cells(
                                 TableCells.badge(
                                         r -> Optional.of(NodeBadge.brief(r.node(), r.seen()))))
@@ -89,7 +89,8 @@ public final class NodesModel {
                         .exportedAs("Last echo")
                         .field("last_echo")
                         .written(r -> r.node().lastEcho()),
-                Column.words("raft", "nodes.raft", 126, (NodeRow r) -> r.raft().text())
+                Column.words("raft", "nodes.raft", 94, (NodeRow r) -> r.raft().text())
+                        .uncut()
                         .ordered(r -> r.raft().behind(), Comparator.<Long>naturalOrder()),
                 Column.code("address", "nodes.address", 90, NodeRow::address)
                         .cells(TableCells.code(NodeRow::place))

@@ -37,6 +37,9 @@ public final class TableColumns<R extends Row> {
 
     private static final double SCROLL_BAR = 12;
 
+    /// A name with more letters would push most other columns out of sight.
+    private static final int LONG_NAME = 32;
+
     private final TableView<R> table;
     private final ColumnLayouts layouts;
     private final Map<String, TableColumn<R, R>> columns = new LinkedHashMap<>();
@@ -150,7 +153,14 @@ public final class TableColumns<R extends Row> {
         DistinctLetters texts = letters.getValue().get(layout.id());
         return texts == null || layouts.resized(layout)
                 ? layout.width()
-                : ColumnWidth.width(layout.width(), seen.applyAsInt(texts), twoLines);
+                : ColumnWidth.width(
+                        layout.width(), seen.applyAsInt(texts), twoLines && mayBreak(layout));
+    }
+
+    /// Names get their width first, because they tell the rows apart.
+    private boolean mayBreak(ColumnLayout layout) {
+        DistinctLetters texts = letters.getValue().get(layout.id());
+        return !layout.id().equals("name") || texts == null || texts.all() > LONG_NAME;
     }
 
     /// Shows as much of a few long texts as there is room for.
@@ -170,8 +180,8 @@ public final class TableColumns<R extends Row> {
     private boolean tooNarrow(ToIntFunction<DistinctLetters> seen) {
         return table.getWidth() > 0
                 && needed(seen) > table.getWidth()
-                && shown().anyMatch(
-                                l -> ColumnWidth.needsTwoLines(l.width(), width(l, seen, false)));
+                && shown().filter(this::mayBreak)
+                        .anyMatch(l -> ColumnWidth.needsTwoLines(l.width(), width(l, seen, false)));
     }
 
     private double needed(ToIntFunction<DistinctLetters> seen) {
