@@ -7,6 +7,7 @@ import dev.reseat.ui.kit.EmptyState;
 import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.Visibility;
+import dev.reseat.ui.kit.popup.TabStops;
 import dev.reseat.ui.reload.model.OpenedRun;
 import dev.reseat.ui.reload.model.PanelHost;
 import dev.reseat.ui.reload.model.ReloadModel;
@@ -145,7 +146,7 @@ public final class ReloadPanelView extends VBox {
     private void show(ReloadPlan shown, String trouble, boolean busy) {
         PanelWidgets.shorten(title, PlanSummary.title(shown), model.names());
         Visibility.show(badge, false);
-        if (busy && isFocusWithin()) {
+        if (busy && holdsFocus()) {
             // the button will be disabled, and a second Enter must do nothing
             requestFocus();
         }
@@ -159,7 +160,7 @@ public final class ReloadPanelView extends VBox {
     /// Hides what was shown instead of removing it, because the toolkit would style all of it anew at the next selection.
     private void show(Node node) {
         if (!node.equals(shown)) {
-            if (isFocusWithin()) {
+            if (holdsFocus()) {
                 // otherwise the focus would move to the first button in the window
                 requestFocus();
             }
@@ -173,6 +174,11 @@ public final class ReloadPanelView extends VBox {
             showRisks();
             plan.toTop();
         }
+    }
+
+    /// `isFocusWithin` would also count the cursor of a list that lacks the focus.
+    private boolean holdsFocus() {
+        return getScene() != null && TabStops.holds(this, getScene().getFocusOwner());
     }
 
     private void showRisks() {

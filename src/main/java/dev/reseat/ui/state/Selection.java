@@ -60,8 +60,10 @@ public final class Selection {
 
     /// Deselects these if all of them are selected; otherwise selects them all.
     public void toggle(Collection<MountPath> paths) {
-        toggleQuietly(paths);
-        announce();
+        if (!paths.isEmpty()) {
+            toggleQuietly(paths);
+            announce();
+        }
     }
 
     /// Like [#toggle], but leaves the panel as it is.

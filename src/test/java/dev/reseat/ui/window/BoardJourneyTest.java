@@ -178,6 +178,9 @@ class BoardJourneyTest {
         robot.push(KeyCode.F8);
         until(() -> said().contains("needs reload"));
         String first = said();
+        until(() -> robot.shows("#details") && first.contains(robot.text("#details-title")));
+        // in this narrow window, the details cover the button
+        robot.push(KeyCode.ESCAPE);
         robot.clickOn("#board-next-problem");
         until(() -> !said().equals(first) && said().contains("needs reload"));
         robot.push(KeyCode.SHIFT, KeyCode.F8);

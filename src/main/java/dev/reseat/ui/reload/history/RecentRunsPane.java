@@ -182,6 +182,7 @@ final class RecentRunsPane extends VBox {
     }
 
     private void showMarked() {
+
         Summary marked = list.getSelectionModel().getSelectedItem();
         if (marked != null) {
             history.mark(marked.run());
@@ -219,6 +220,7 @@ final class RecentRunsPane extends VBox {
     }
 
     private void open(@Nullable Summary run) {
+
         if (run != null) {
             history.open(run.run());
         }

@@ -1,7 +1,6 @@
 package dev.reseat.ui.reload.plan;
 
 import dev.reseat.reload.ReloadTarget.Connections.Config;
-import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.kit.PairPane;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.text.Messages;
@@ -13,7 +12,6 @@ import java.util.function.Consumer;
 import javafx.collections.FXCollections;
 import javafx.css.PseudoClass;
 import javafx.geometry.Orientation;
-import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
@@ -22,7 +20,6 @@ import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
-import javafx.scene.layout.Pane;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextAlignment;
 import javafx.scene.text.TextFlow;
@@ -128,8 +125,6 @@ public final class MountList extends ListView<MountList.Item> {
         private final PairPane pair = new PairPane(path, words).keepRight();
 
         private final CheckBox box = new CheckBox();
-        private final Node info = Icon.INFO.node(14);
-        private final Pane content = new Pane(pair, info);
 
         Row(BiConsumer<Config, Boolean> include, Consumer<MountPath> open) {
             setOnMouseClicked(e -> {
@@ -145,7 +140,7 @@ public final class MountList extends ListView<MountList.Item> {
                     include.accept(item.movable(), box.isSelected());
                 }
             });
-            pair.setManaged(false);
+
             words.setTextAlignment(TextAlignment.RIGHT);
             // as wide as the list
             setPrefWidth(0);
@@ -155,9 +150,8 @@ public final class MountList extends ListView<MountList.Item> {
         @Override
         protected void updateItem(@Nullable Item item, boolean empty) {
             super.updateItem(item, empty);
-            setGraphic(item == null ? null : content);
-            info.setVisible(item != null && item.opens() != null);
-            pseudoClassStateChanged(OPENS, info.isVisible());
+            setGraphic(item == null ? null : pair);
+            pseudoClassStateChanged(OPENS, item != null && item.opens() != null);
             setAccessibleText(null);
             pseudoClassStateChanged(LAST, getIndex() == getListView().getItems().size() - 1);
             if (item != null) {
@@ -192,26 +186,18 @@ public final class MountList extends ListView<MountList.Item> {
                 applyCss();
             }
             double inner = width - snappedLeftInset() - snappedRightInset();
-            return snappedTopInset() + pair.prefHeight(inner - infoWidth()) + snappedBottomInset();
+            return snappedTopInset() + pair.prefHeight(inner) + snappedBottomInset();
         }
 
         @Override
         protected void layoutChildren() {
             double x = snappedLeftInset();
             double y = snappedTopInset();
-            content.resizeRelocate(
+            pair.resizeRelocate(
                     x,
                     y,
                     fullWidth() - x - snappedRightInset(),
                     getHeight() - y - snappedBottomInset());
-            pair.resize(content.getWidth() - infoWidth(), content.getHeight());
-            info.relocate(
-                    content.getWidth() - info.prefWidth(-1) + 2,
-                    snapPositionY((content.getHeight() - info.prefHeight(-1)) / 2));
-        }
-
-        private double infoWidth() {
-            return info.isVisible() ? snapSizeX(info.prefWidth(-1) + 3) : 0;
         }
     }
 }

@@ -37,6 +37,7 @@ import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -323,7 +324,7 @@ class RunOverlayTest {
         assertEquals("waiting", board.runBadge(group).orElseThrow().badge().word());
         runs.then(n -> new dev.reseat.reload.ReloadEvent.Intended(n, SampleCluster.READ, 0));
         assertEquals(
-                "reloading · 0 of " + "%,d".formatted(all),
+                "reloading · 0 of " + String.format(Locale.ROOT, "%,d", all),
                 board.runBadge(group).orElseThrow().badge().word());
         runs.down(0, 1);
         assertEquals("1 down", board.runBadge(group).orElseThrow().badge().word());
