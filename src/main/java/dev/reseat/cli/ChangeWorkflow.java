@@ -227,7 +227,8 @@ final class ChangeWorkflow {
     private void offerWayBack(ReloadPlan repair) throws CommandFailure {
         Optional<String> id = session.repairedRun(repair);
         if (id.isPresent()) {
-            ReloadRun failed = call.find(id.get()).run();
+            ReloadRun found = call.find(id.get()).run();
+            ReloadRun failed = session.overtaking(session.series(found)).orElse(found);
             if (failed.verdict().isPresent() && connection().reaches(failed.plan())) {
                 NextCommands.of(
                                 call,
@@ -415,6 +416,10 @@ final class ChangeWorkflow {
         if (CheckedRun.needed(session, run)) {
             CheckedRun after = CheckedRun.of(session, run, true);
             all.addAll(after.check());
+            after.run()
+                    .outage()
+                    .filter(_ -> run.outage().isEmpty())
+                    .ifPresent(outage -> out.say(Tone.BAD, EventText.outage(outage) + "."));
             after.run()
                     .checkedAgain()
                     .ifPresent(check -> out.say(EventText.of(check, after.run()) + "."));

@@ -3,6 +3,7 @@ package dev.reseat.cli;
 import dev.reseat.cli.Output.Tone;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.advice.Repair;
 import dev.reseat.session.Connection;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountLocation;
@@ -24,7 +25,8 @@ record FailureReport(Invocation call, ClusterOptions where, Connection on, Asses
     private static final int LISTED = 20;
 
     /// The mounts that one command can reload.
-    /// @param run the one to retry, because a reload of an engine would also reopen the connections that work; empty for mounts
+    /// @param run the one to retry, because a reload of an engine would also reopen the connections that work; empty to
+    ///     reload the mounts
     private record Group(Namespace namespace, List<String> nodes, String run) {}
 
     void print() {
@@ -65,9 +67,13 @@ record FailureReport(Invocation call, ClusterOptions where, Connection on, Asses
     private Group group(List<FailedReload> failures) {
         FailedReload newest = failures.getFirst();
         Namespace namespace = newest.mount().namespace();
-        return newest.ofConnection()
-                ? new Group(namespace, List.of(), RunText.id(new RunId(newest.run())))
-                : new Group(namespace, NextStep.clearingNodes(now, failures), "");
+        if (!newest.ofConnection()) {
+            return new Group(namespace, NextStep.clearingNodes(now, failures), "");
+        }
+        return new Group(
+                namespace,
+                List.of(),
+                Repair.retryKeepsSettings(newest, now) ? RunText.id(new RunId(newest.run())) : "");
     }
 
     private boolean isTainted(MountLocation mount) {

@@ -104,7 +104,9 @@ record NextCommands(
 
     /// @param done true if the run itself has left nothing to do; then only what an earlier one has left is printed
     void print(boolean done) {
-        if (done && steps.best() instanceof Recommendation.Nothing) {
+        if (done
+                && (steps.best() instanceof Recommendation.Nothing
+                        || steps.best() instanceof Recommendation.Later)) {
             return;
         }
         List<Next> all = new ArrayList<>(steps.offers().stream().map(this::next).toList());
@@ -259,7 +261,7 @@ record NextCommands(
                                 && step.scope() == ReloadScope.LOCAL
                                 && !plan.followsActive()
                         ? plan.nodes().stream().limit(1).filter(n -> n.unseen() == null).toList()
-                        : step.nodes();
+                        : step.namedNodes();
         boolean onlyByAddress =
                 nodes.size() == 1
                         && nodes.getFirst().unnamedStandby()

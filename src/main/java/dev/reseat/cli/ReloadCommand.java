@@ -101,7 +101,7 @@ final class ReloadCommand extends Subcommand {
             paramLabel = "SCOPE",
             completionCandidates = Scopes.class,
             description =
-                    "${COMPLETION-CANDIDATES}. Global if the server can do that. this-node is the node at the address; with --to or behind a load balancer, the active one.")
+                    "${COMPLETION-CANDIDATES}. By default node-by-node for external plugins on OpenBao from 2.7.2, otherwise global if the server can do that. this-node is the node at the address; with --to or behind a load balancer, the active one.")
     @Nullable String scope;
 
     @Option(
@@ -327,7 +327,7 @@ final class ReloadCommand extends Subcommand {
         NameLookup names = new NameLookup(change.now());
         ClusterSnapshot snapshot = change.now().snapshot();
         List<NodeAddress> named = names.nodes(nodes);
-        Scope chosen = wanted.orElse(Scope.usual(snapshot.traits(), named));
+        Scope chosen = wanted.orElse(Scope.usual(change.now(), target, version, named));
         Optional<String> objection = chosen.objection(snapshot.traits());
         if (objection.isPresent()) {
             // An explicit this-node could mean a standby.

@@ -38,6 +38,7 @@ final class JsonTypeNames {
                     new NamedType(ReloadEvent.Reported.class, "reported"),
                     new NamedType(ReloadEvent.TakenOver.class, TAKEN_OVER),
                     new NamedType(ReloadEvent.CheckedAgain.class, CHECKED_AGAIN),
+                    new NamedType(ReloadEvent.Outage.class, "outage"),
                     new NamedType(ReloadEvent.Inspected.class, "inspected"),
                     new NamedType(ReloadEvent.Requesting.class, "requesting"),
                     new NamedType(ReloadEvent.Requested.class, "requested"),

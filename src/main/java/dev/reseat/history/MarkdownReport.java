@@ -256,7 +256,7 @@ final class MarkdownReport {
             String where =
                     plan.followsActive()
                             ? nodes.getFirst() + ", the active node."
-                            : plan.everywhere() ? "every node." : Plurals.some(nodes) + ".";
+                            : plan.clusterWide() ? "every node." : Plurals.some(nodes) + ".";
             out.item("None. Every mount was verified on " + words(where));
         }
     }

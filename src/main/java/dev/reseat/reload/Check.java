@@ -54,7 +54,12 @@ public record Check(
         GLOBAL_IGNORED,
         /// The server accepts the global scope, but reloads only the active node.
         GLOBAL_NOT_DONE,
+        /// The plan reaches every running node, globally or node by node.
         RELOADS_ALL_NODES,
+        /// Says why a global reload stands in for the safer one node by node.
+        NOT_NODE_BY_NODE,
+        /// Standbys on which the plugin fails can crash, and take the quorum with them.
+        CLUSTER_MAY_STOP,
         /// Nodes report under IDs that don't name them.
         REPORTS_UNNAMED,
         MANY_GLOBAL_REQUESTS,

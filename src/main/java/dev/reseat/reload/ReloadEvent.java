@@ -252,6 +252,21 @@ public sealed interface ReloadEvent {
     record RaftChecked(long number, Instant at, int step, int node, long index, boolean reached)
             implements ReloadEvent {}
 
+    /// Nodes of the plan have stopped, as a standby does that crashes. A later event replaces this one, also to say that it is over.
+    ///
+    /// @param stopped names of the nodes that take no connection, and from which no active node hears
+    /// @param leaderless true if nodes answer, but none has become active in time
+    record Outage(long number, Instant at, List<String> stopped, boolean leaderless)
+            implements ReloadEvent {
+        public Outage {
+            stopped = List.copyOf(stopped);
+        }
+
+        public boolean over() {
+            return stopped.isEmpty() && !leaderless;
+        }
+    }
+
     /// No further step will be sent.
     ///
     /// @param why a sentence for the user

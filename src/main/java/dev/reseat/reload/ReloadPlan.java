@@ -187,6 +187,22 @@ public record ReloadPlan(
                 && traits().globalScope() == ServerTraits.GlobalScope.EVERY_NODE;
     }
 
+    /// Returns true if it takes all running nodes one after the other, in place of a global reload. Any other list of nodes is
+    /// a repair.
+    public boolean walksAllNodes() {
+        return choice.nodeByNode() && says(Check.Code.RELOADS_ALL_NODES);
+    }
+
+    /// Returns true if it reloads every running node, globally or node by node.
+    public boolean clusterWide() {
+        return everywhere() || walksAllNodes();
+    }
+
+    /// Returns true if it reloads chosen nodes, and may leave others as they are.
+    public boolean atChosenNodes() {
+        return !choice.nodes().isEmpty() && !walksAllNodes();
+    }
+
     /// Returns true if a standby that can't start one of its plugins restarts all others too.
     public boolean mayRestartStandbys() {
         return traits().hazards().failureRestartsNode()
@@ -243,6 +259,7 @@ public record ReloadPlan(
     public boolean reachesAll() {
         return traits().othersRunPlugins()
                 && (traits().hazards().localSpreads()
+                        || walksAllNodes()
                         || (choice.scope() == ReloadScope.GLOBAL && traits().offersGlobal()));
     }
 

@@ -6,6 +6,8 @@ public enum RiskKind {
     FAILED_BEFORE,
     /// A node can't start the new version.
     FAILS,
+    /// The cluster loses its quorum.
+    CLUSTER_STOPS,
     /// The running binary can't be restored.
     NO_WAY_BACK,
     /// Plugins outside the plan go down on a node.

@@ -5,7 +5,9 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.advice.RunFailures;
 import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.vault.Cluster;
@@ -24,8 +26,18 @@ public record CheckedRun(RunSeries series, List<ReloadEvent> check, Assessment n
     ///
     /// @param fresh true if the run has ended just now
     public static CheckedRun of(Session session, ReloadRun ended, boolean fresh) {
-        List<ReloadEvent> check =
-                Recommendation.checksFirst(ended, fresh) ? session.checkAgain(ended) : List.of();
+        boolean checks = Recommendation.checksFirst(ended, fresh);
+        CheckedRun read = read(session, ended, checks ? session.checkAgain(ended) : List.of());
+        if (checks
+                || new RunFailures(ended, Damage.of(ended))
+                        .goneSince(read.now().snapshot())
+                        .isEmpty()) {
+            return read;
+        }
+        return read(session, ended, session.checkAgain(ended));
+    }
+
+    private static CheckedRun read(Session session, ReloadRun ended, List<ReloadEvent> check) {
         ReloadRun run = ended;
         for (ReloadEvent event : check) {
             run = run.after(event);

@@ -92,17 +92,6 @@ final class FailureEvidence {
                 .orElseGet(MountReading.NotTold::new);
     }
 
-    /// Returns true if the storage names no member that could be the node. The list of nodes alone drops a node that is only away.
-    boolean nodeRemoved(FailedReload failure) {
-        FailedReload.At node = failure.node();
-        return node.alone()
-                && !node.name().equals(node.asked().value())
-                && snapshot.nodes() instanceof Part.Known<?>
-                && snapshot.raft() instanceof Part.Known<?>
-                && snapshot.unlisted().isEmpty()
-                && node.in(snapshot).isEmpty();
-    }
-
     /// Returns true if a reading since the failure of a database connection lacks it, or shows another version. That it runs the
     /// same one shows nothing, because Vault opens it untested for a reading.
     boolean connectionChanged(FailedReload failure) {

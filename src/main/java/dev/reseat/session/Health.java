@@ -100,7 +100,7 @@ public record Health(Assessment now) {
     }
 
     public NodeState of(Node node) {
-        if (ExpectedNodes.absent(now.snapshot(), node)) {
+        if (now.snapshot().absent(node)) {
             return NodeState.DOWN;
         }
         return node.failure().isPresent() ? NodeState.UNREAD : NodeState.OK;

@@ -6,6 +6,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.advice.Ledger;
+import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.execute.CheckAgain;
 import dev.reseat.reload.execute.CrashRecovery;
 import dev.reseat.reload.execute.RunClock;
@@ -323,6 +324,11 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     @Override
     public List<ReloadRun> before(ReloadPlan plan) throws JournalException {
         return opening.exists() ? memory.before(plan, journal(), going()) : List.of();
+    }
+
+    @Override
+    public Optional<ReloadRun> overtaking(RunSeries series) throws JournalException {
+        return opening.exists() ? memory.overtaking(series, journal(), going()) : Optional.empty();
     }
 
     private Set<RunId> going() {

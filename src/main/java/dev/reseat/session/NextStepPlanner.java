@@ -3,6 +3,7 @@ package dev.reseat.session;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.LeftOut;
 import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget.Connections.Config;
 import dev.reseat.reload.advice.ExposedNeighbors;
@@ -89,7 +90,21 @@ final class NextStepPlanner {
                 .toList();
     }
 
+    /// Until the nodes are back, only the way back is offered, and without a quorum nothing.
+    private NextSteps during(ReloadEvent.Outage outage) {
+        if (!outage.leaderless()) {
+            possible(series, now).stream()
+                    .filter(step -> step.kind() == Kind.GO_BACK)
+                    .forEach(this::tryOut);
+        }
+        return new NextSteps(
+                new Recommendation.Check(), offers, OutageCure.of(outage), List.copyOf(notes));
+    }
+
     NextSteps list() {
+        if (run.outage().isPresent()) {
+            return during(run.outage().get());
+        }
         Stream.concat(possible(series, now).stream(), NextStep.reopening(run).stream())
                 .distinct()
                 .forEach(this::tryOut);

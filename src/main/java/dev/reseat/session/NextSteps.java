@@ -2,6 +2,8 @@ package dev.reseat.session;
 
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.RunName;
+import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.advice.RunSeries;
@@ -47,6 +49,17 @@ public record NextSteps(
 
     private static NextSteps only(Recommendation best) {
         return new NextSteps(best, List.of(), List.of(), List.of());
+    }
+
+    /// Offers no change, and points to the later run.
+    static NextSteps overtakenBy(ReloadRun later) {
+        String note =
+                "A later run has overtaken this one: %s (%s)."
+                        .formatted(
+                                RunName.of(later.plan()),
+                                later.verdict().map(Verdict::shown).orElse("still running"));
+        return new NextSteps(
+                new Recommendation.Later(later.plan().id()), List.of(), List.of(), List.of(note));
     }
 
     /// Makes the list for the last run of a series. Takes as long as its plans do.

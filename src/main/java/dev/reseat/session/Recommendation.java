@@ -1,6 +1,7 @@
 package dev.reseat.session;
 
 import dev.reseat.reload.ConnectionResult;
+import dev.reseat.reload.RunId;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextConnectionMove;
@@ -26,6 +27,9 @@ public sealed interface Recommendation {
     record Check() implements Recommendation {}
 
     record Plan(FollowUp step) implements Recommendation {}
+
+    /// A later run has changed the same mounts or connections, so only that one knows what is left to do.
+    record Later(RunId run) implements Recommendation {}
 
     /// Returns true if only a check can tell what is left to do.
     ///
@@ -122,6 +126,7 @@ public sealed interface Recommendation {
                 verdict.word() == Verdict.Word.PARTIAL
                         || verdict.detail() == Verdict.Detail.UNCONFIRMED;
         return run.checkedAgain().isEmpty()
+                && run.outage().isEmpty()
                 && (verdict.word() == Verdict.Word.UNKNOWN
                         || (open && !bad && hasNewUnconfirmedNodes(run)));
     }
@@ -147,7 +152,7 @@ public sealed interface Recommendation {
     static boolean failedEverywhere(ReloadRun run) {
         return run.verdict().orElseThrow().word() == Verdict.Word.FAILED
                 && !run.plan().mounts().isEmpty()
-                && run.plan().choice().nodes().isEmpty()
+                && !run.plan().atChosenNodes()
                 && run.checkedAgain()
                         .filter(c -> c.down().isEmpty() && c.impaired().isEmpty())
                         .isEmpty();

@@ -3,14 +3,17 @@ package dev.reseat.session;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.advice.Ledger;
+import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.Journal.Outline;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.address.Site;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.FailedReload;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -77,6 +80,30 @@ final class RunMemory {
             }
         }
         return List.copyOf(read);
+    }
+
+    /// As [Runs#overtaking].
+    synchronized Optional<ReloadRun> overtaking(RunSeries series, Journal journal, Set<RunId> going)
+            throws JournalException {
+        update(journal, going);
+        ReloadPlan plan = series.last().plan();
+        Set<MountPath> paths = series.paths();
+        boolean listed = outlines.stream().anyMatch(r -> r.run().equals(plan.id()));
+        List<Outline> later =
+                outlines.reversed().stream()
+                        .takeWhile(r ->
+                                listed
+                                        ? !r.run().equals(plan.id())
+                                        : r.begunAt().isAfter(plan.origin().madeAt()))
+                        .filter(r -> r.namespace().equals(plan.origin().namespace()))
+                        .toList()
+                        .reversed();
+        return newestOfEachKind(later, plan.origin().site()).reversed().stream()
+                .filter(r ->
+                        r.mounts().isEmpty() || !Collections.disjoint(paths, r.mounts().keySet()))
+                .flatMap(r -> read(r, journal).stream())
+                .filter(series::overtakenBy)
+                .findFirst();
     }
 
     private void update(Journal journal, Set<RunId> going) throws JournalException {

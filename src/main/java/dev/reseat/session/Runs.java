@@ -5,6 +5,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.advice.Ledger;
+import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
@@ -40,6 +41,9 @@ public interface Runs {
     /// Reads the runs that a plan may follow: those of the day before it in its namespace, since one had trouble. The oldest comes
     /// first.
     List<ReloadRun> before(ReloadPlan plan) throws JournalException;
+
+    /// Finds the newest run that has overtaken a series. See [RunSeries#overtakenBy].
+    Optional<ReloadRun> overtaking(RunSeries series) throws JournalException;
 
     /// Checks an ended run again.
     ///

@@ -1,9 +1,13 @@
 package dev.reseat.session;
 
+import dev.reseat.reload.ExpectedBuild;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.RunningNodes;
 import dev.reseat.reload.ScopeText;
 import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
@@ -11,6 +15,8 @@ import dev.reseat.vault.traits.Product;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The nodes that a reload is sent to, as the user chooses them.
 public enum Scope {
@@ -18,18 +24,37 @@ public enum Scope {
     GLOBAL,
     NODE_BY_NODE;
 
-    /// Returns the scope for a user who names none.
-    public static Scope usual(ServerTraits traits) {
-        return GLOBAL.offeredBy(traits) ? GLOBAL : THIS_NODE;
+    /// Returns the scope for a user who names none, or only nodes.
+    ///
+    /// @param version the one to move to; null for a plain reload
+    public static Scope usual(
+            Assessment now,
+            ReloadTarget target,
+            @Nullable String version,
+            List<NodeAddress> named) {
+        if (!named.isEmpty()) {
+            return named.size() == 1 ? THIS_NODE : NODE_BY_NODE;
+        }
+        if (new RunningNodes(now.snapshot()).takeTurns()
+                && (version != null || hasExternal(target, now))) {
+            return NODE_BY_NODE;
+        }
+        return GLOBAL.offeredBy(now.snapshot().traits()) ? GLOBAL : THIS_NODE;
     }
 
-    /// Returns the scope for a user who names only nodes, or nothing.
-    public static Scope usual(ServerTraits traits, List<NodeAddress> named) {
-        return switch (named.size()) {
-            case 0 -> usual(traits);
-            case 1 -> THIS_NODE;
-            default -> NODE_BY_NODE;
-        };
+    private static boolean hasExternal(ReloadTarget target, Assessment now) {
+        Stream<Assessment.Assessed> mounts =
+                switch (target) {
+                    case ReloadTarget.OfMounts(var paths) ->
+                            paths.stream().flatMap(path -> now.mount(path).stream());
+                    case ReloadTarget.OfPlugin plugin ->
+                            now.mounts().stream()
+                                    .filter(a -> a.mount().plugin().equals(plugin.name()));
+                    default -> Stream.empty();
+                };
+        return mounts.anyMatch(a ->
+                !(ExpectedBuild.of(a.mount().running(), a.next())
+                        instanceof ExpectedBuild.Builtin));
     }
 
     public static Scope of(ReloadChoice choice) {

@@ -497,6 +497,16 @@ public final class Session {
         }
     }
 
+    /// Finds the newest run that has changed the mounts or connections of a series since. Blocks.
+    public Optional<ReloadRun> overtaking(RunSeries series) {
+        try {
+            return shared.runs().overtaking(series);
+        } catch (JournalException _) {
+            // Each plan says that the history can't be read.
+            return Optional.empty();
+        }
+    }
+
     /// Returns true if the next steps of a run may be taken here.
     ///
     /// @param addressNamed true if the user has just named the address. A forgotten variable could lead to a restored copy that
@@ -519,6 +529,10 @@ public final class Session {
 
     /// Lists what can follow a series whose mounts are known as they are now. Plans each step, and sends nothing. Blocks.
     public NextSteps nextSteps(RunSeries series, Assessment read) {
+        Optional<ReloadRun> later = overtaking(series);
+        if (later.isPresent()) {
+            return NextSteps.overtakenBy(later.get());
+        }
         // The window's snapshot may be older than the end of the run.
         Assessment now = read.with(failures(read.snapshot()));
         // After a good run, the way back isn't worth a question to each node at each refresh.

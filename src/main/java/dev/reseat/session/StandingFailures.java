@@ -141,7 +141,8 @@ final class StandingFailures {
         Instant limit = clock.instant().plus(LONGEST);
         for (FailedReload f : open) {
             MountReading reading = shown.reading(f);
-            if (shown.nodeRemoved(f) || (f.ofConnection() && shown.connectionChanged(f))) {
+            if (f.node().removedFrom(snapshot)
+                    || (f.ofConnection() && shown.connectionChanged(f))) {
                 note(f, Change.ENDED);
             }
             Optional<Probe> probe = shown.probe(f);

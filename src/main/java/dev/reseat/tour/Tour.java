@@ -10,6 +10,7 @@ import dev.reseat.session.Connection;
 import dev.reseat.session.ExitCode;
 import dev.reseat.session.JournaledRuns;
 import dev.reseat.session.Refusal;
+import dev.reseat.session.Scope;
 import dev.reseat.text.Plurals;
 import dev.reseat.tour.ModelThread.Stuck;
 import dev.reseat.ui.reload.model.ReloadModel;
@@ -262,6 +263,10 @@ public final class Tour {
         Optional<String> unknown = unknown(paths, assessment());
         if (unknown.isPresent()) {
             return unsent(Verdict.Word.REFUSED, unknown.get(), ExitCode.USAGE);
+        }
+        if (!request.realServer()) {
+            // The repair that follows shows the usual scope.
+            models.call(() -> program.reload().setScope(Scope.GLOBAL));
         }
         ReloadPlan plan = choose(paths);
         draw(stage -> stage.pictureWithPanel("plan"));

@@ -28,6 +28,10 @@ public final class PluginErrorGuide {
     public static final String IN_PODS =
             "In Kubernetes a copied file vanishes with its pod: put it into the image or init container, keep the old version there, and replace each pod.";
 
+    /// Stands for the error text that a standby's redirect lacks.
+    public static final String REDIRECTED =
+            "the standby pointed to the active node instead of starting the plugin";
+
     /// An explanation of a server's words.
     ///
     /// @param cause one sentence
@@ -102,6 +106,12 @@ public final class PluginErrorGuide {
                                     "Somebody began to disable or move this mount, and that hasn’t finished. No reload cures it.",
                                     "The server’s log says what stopped it. Fix that, then repeat that disable or move. A disable deletes the mount’s data.")
                             .only(Request.values()),
+                    // seen on OpenBao 2.7.2
+                    new Known(
+                                    REDIRECTED,
+                                    "Most often, the plugin writes as it starts, which a standby can’t.",
+                                    "Reload the active node first. If that was done, use a build that doesn’t write on standbys. Until then, a restart of that node brings the mount back, but uninitialized.")
+                            .is(Fault.PLUGINS_OWN),
                     // signal(7)
                     new Known(
                             "signal: killed",

@@ -8,6 +8,7 @@ import dev.reseat.reload.Step;
 import dev.reseat.reload.Stop;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.Ledger;
+import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.state.Progress;
@@ -132,6 +133,11 @@ public final class FakeRuns implements Runs {
     @Override
     public List<ReloadRun> before(ReloadPlan plan) {
         return List.of();
+    }
+
+    @Override
+    public Optional<ReloadRun> overtaking(RunSeries series) {
+        return Optional.empty();
     }
 
     /// Sets what the history knows.

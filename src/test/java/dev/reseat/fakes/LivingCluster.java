@@ -16,8 +16,11 @@ import dev.reseat.vault.answer.ReloadStatus;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginProgram;
+import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.Node;
@@ -42,6 +45,10 @@ import java.util.stream.Stream;
 /// Three nodes with mounts `docs-0/`, `docs-1/`, ... that keep their state: versions are set and started, the lead moves, and
 /// nodes get out of reach. All mounts begin with [Plans#OLD].
 public final class LivingCluster extends PartialCluster {
+    public static final Answer REDIRECT =
+            new Answer.Refused(
+                    307, "https://bao-0.example.com:8200", "the server pointed elsewhere");
+
     private static final Duration PROBE_LIMIT = Duration.ofSeconds(10);
 
     /// What [Plans#NEW] does on a node.
@@ -65,10 +72,12 @@ public final class LivingCluster extends PartialCluster {
     private final Map<Integer, Runnable> afterRequest = new HashMap<>();
     private final Map<Integer, Answer> instead = new HashMap<>();
     private final Set<Integer> lost = new HashSet<>();
+    private final Set<Integer> redirected = new HashSet<>();
     private final Map<String, Instant> started = new HashMap<>();
     private final List<String> requests = new ArrayList<>();
     private String active = "bao-0";
     private boolean tokenEnded;
+    private boolean listsEachNode;
     private int silentProbes;
 
     public LivingCluster(ServerTraits traits, int mounts, FakeClock clock) {
@@ -100,6 +109,17 @@ public final class LivingCluster extends PartialCluster {
                 n ->
                         Node.listed(n.name(), n.asked(), NodeRole.STANDBY, "", null, "")
                                 .failed(Example.refused()));
+    }
+
+    /// Leaves the cluster without an active node.
+    public synchronized void loseQuorum() {
+        active = "";
+    }
+
+    /// Adds what each node runs to the snapshots.
+    public synchronized LivingCluster listingEachNode() {
+        listsEachNode = true;
+        return this;
     }
 
     /// Starts a node again, and with it every mount as it is set.
@@ -143,6 +163,12 @@ public final class LivingCluster extends PartialCluster {
         return this;
     }
 
+    /// Carries a request out, and answers it with a redirect.
+    public synchronized LivingCluster redirect(int request) {
+        redirected.add(request);
+        return this;
+    }
+
     /// Returns true if a mount does its job on every node that runs plugins.
     public synchronized boolean works(String mount) {
         return nodes().stream()
@@ -169,7 +195,30 @@ public final class LivingCluster extends PartialCluster {
                                 Example.mount(
                                         e.getKey(), "docs", e.getValue(), runs(active, e.getKey())))
                         .toList();
-        return Example.snapshot(traits, mounts, Plans.ROWS).withNodes(Example.known(nodes()));
+        ClusterSnapshot read =
+                Example.snapshot(traits, mounts, Plans.ROWS).withNodes(Example.known(nodes()));
+        return listsEachNode ? read.withExternal(new Part.Known<>(rows(), clock.now())) : read;
+    }
+
+    private ExternalMounts rows() {
+        List<ExternalMounts.Row> rows = new ArrayList<>();
+        for (Node node : nodes()) {
+            for (String mount : set.keySet()) {
+                ExternalMounts.Row row =
+                        new ExternalMounts.Row(
+                                node.asked(),
+                                new MountLocation(Namespace.ROOT, new MountPath(mount)),
+                                "docs",
+                                runs(node.name(), mount));
+                if (!troubles.containsKey(node.name())) {
+                    rows.add(
+                            dead.contains(node.name() + mount)
+                                    ? row.withDown("backend is nil")
+                                    : row);
+                }
+            }
+        }
+        return new ExternalMounts(rows, List.of());
     }
 
     /// Plans to move all mounts to [Plans#NEW], on every node that runs plugins.
@@ -259,6 +308,9 @@ public final class LivingCluster extends PartialCluster {
             }
         }
         afterRequest.getOrDefault(requests.size(), () -> {}).run();
+        if (redirected.contains(requests.size())) {
+            return REDIRECT;
+        }
         return lost.contains(requests.size()) ? RecordedCalls.LOST : answer;
     }
 
@@ -328,6 +380,12 @@ public final class LivingCluster extends PartialCluster {
     @Override
     public Part<ReloadStatus> readStatus(String reloadId) {
         return Example.known(new ReloadStatus(List.of()));
+    }
+
+    @Override
+    public Part<PluginProgram> readProgram(
+            NodeAddress node, PluginType type, String plugin, String version) {
+        return Example.denied("sudo on sys/plugins/catalog");
     }
 
     @Override

@@ -151,6 +151,7 @@ class StoredJsonTest {
                 new Verdict(
                         Verdict.Word.FAILED, "No.", "kv/", List.of(), Verdict.Detail.NONE, down);
         return Stream.of(
+                new ReloadEvent.Outage(1, Instant.EPOCH, List.of("bao-1", "bao-2"), true),
                 new ReloadEvent.NotRead(1, at, cell, "any words", ReloadEvent.Trouble.DENIED),
                 new ReloadEvent.Probed(2, at, cell, Probe.LIMITED, 1),
                 new ReloadEvent.Tested(3, at, cell, new TestResult.Unclear("later", true), 1),
@@ -308,7 +309,7 @@ class StoredJsonTest {
                         Code OTHER READ_ONLY MARKS_UNREAD \
                         MAY_RELOAD LACKS_RIGHT RIGHTS_UNREAD TOKEN_UNREAD TOKEN_EXPIRES \
                         TOKEN_USES_LIMITED TOKEN_WITHHELD UNKNOWN_SERVER MIXED_SERVER_VERSIONS NO_NAMESPACES \
-                        GLOBAL_IGNORED GLOBAL_NOT_DONE RELOADS_ALL_NODES REPORTS_UNNAMED MANY_GLOBAL_REQUESTS \
+                        GLOBAL_IGNORED GLOBAL_NOT_DONE RELOADS_ALL_NODES NOT_NODE_BY_NODE CLUSTER_MAY_STOP REPORTS_UNNAMED MANY_GLOBAL_REQUESTS \
                         REACHES_REPLICAS REPLICATION_UNREAD \
                         AGENT_MAY_REPEAT NO_ACTIVE_NODE NODES_UNREAD NODES_PARTLY_READ UNLISTED_MEMBERS NODE_SILENT NODE_NOT_ALONE \
                         ASKED_ELSEWHERE REACHES_STANDBY NEEDS_ACTIVE_NODE PASSED_ON \

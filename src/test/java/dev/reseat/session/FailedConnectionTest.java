@@ -19,6 +19,7 @@ import dev.reseat.reload.ReloadTarget.Connections;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.advice.NextConnectionMove;
 import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.advice.Repair;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.state.ReloadRun;
@@ -32,6 +33,7 @@ import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
+import dev.reseat.vault.snapshot.FailedReload;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -415,5 +417,15 @@ class FailedConnectionTest {
         pinned(OLD, running("payroll", OLD));
 
         assertEquals(NextStep.Kind.GO_BACK, next(run).recommended().orElseThrow().kind());
+    }
+
+    @Test
+    void onlyWhileThePinStaysDoesARetryChangeNoSetting() {
+        FailedReload failure = rig.session().read().failedConnections().getFirst();
+        assertTrue(Repair.retryKeepsSettings(failure, rig.session().read()));
+
+        pinned(OLD);
+
+        assertFalse(Repair.retryKeepsSettings(failure, rig.session().read()));
     }
 }

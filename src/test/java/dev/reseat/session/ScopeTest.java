@@ -2,7 +2,6 @@ package dev.reseat.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.reseat.fakes.Example;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.SampleNodes;
 import dev.reseat.vault.address.NodeAddress;
@@ -17,14 +16,6 @@ class ScopeTest {
 
     private static List<NodeAddress> nodes(int... places) {
         return IntStream.of(places).mapToObj(i -> SampleNodes.node(i).asked()).toList();
-    }
-
-    @Test
-    void namedNodesDecideTheScopeOrElseTheServerDoes() {
-        assertEquals(Scope.GLOBAL, Scope.usual(Example.BAO_2_7, nodes()));
-        assertEquals(Scope.THIS_NODE, Scope.usual(Example.VAULT_1_20, nodes()));
-        assertEquals(Scope.THIS_NODE, Scope.usual(Example.BAO_2_7, nodes(1)));
-        assertEquals(Scope.NODE_BY_NODE, Scope.usual(Example.BAO_2_7, nodes(1, 2)));
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.reseat.text.HiddenCharacters;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.FailedRequest;
+import dev.reseat.vault.answer.PlannedRequest;
 import dev.reseat.vault.answer.PlannedRequest.Header;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.MountPath;
@@ -32,7 +33,7 @@ public record ReadRequest(
     static final String REQUEST = "X-Vault-Request";
 
     /// Header that makes a standby answer with a redirect (307) instead of forwarding the request.
-    public static final String NO_FORWARDING = "X-Vault-No-Request-Forwarding";
+    public static final String NO_FORWARDING = PlannedRequest.Header.NO_FORWARDING.name();
 
     public static final String NAMESPACE = "X-Vault-Namespace";
 

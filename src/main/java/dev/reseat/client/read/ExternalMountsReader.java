@@ -102,10 +102,16 @@ public final class ExternalMountsReader {
     private List<Host> hosts(List<Node> asked, Part<List<Node>> nodes) {
         List<Host> hosts = new ArrayList<>();
         asked.forEach(n ->
-                hosts.add(new Host(n.name(), n.asked(), unlisted.getOrDefault(n.asked(), ""))));
+                hosts.add(
+                        new Host(
+                                n.name(),
+                                n.asked(),
+                                unlisted.getOrDefault(n.asked(), ""),
+                                !silent.contains(n.asked()))));
         for (Node n : nodes.known().orElse(List.of())) {
             if (own() && !n.absent()) {
-                n.failure().ifPresent(why -> hosts.add(new Host(n.name(), null, why.brief())));
+                n.failure()
+                        .ifPresent(why -> hosts.add(new Host(n.name(), null, why.brief(), false)));
             }
         }
         return hosts;

@@ -66,7 +66,7 @@ final class LeftSet {
         ReloadChoice choice = plan.choice();
         boolean bad = AttentionNeeded.after(run);
         // A good run that has stopped, or has repaired single nodes, makes up for nothing.
-        boolean whole = run.finished() && (choice.nodes().isEmpty() || choice.changesVersions());
+        boolean whole = run.finished() && (!plan.atChosenNodes() || choice.changesVersions());
         if (!(bad || whole) || run.steps().stream().noneMatch(StepState::touched)) {
             return;
         }

@@ -8,6 +8,7 @@ import dev.reseat.reload.ReloadChoice.Pinning;
 import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.RunningNodes;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;
@@ -56,6 +57,7 @@ import org.jspecify.annotations.Nullable;
 /// @param pinning how it changes the pin of the mounts' plugin
 /// @param together true to reload all mounts in one request, because all are down and a canary would protect none
 /// @param earlier as in `ReloadChoice`
+/// @param allNodes true if `nodes` stands for the whole cluster
 public record NextStep(
         Kind kind,
         List<MountPath> mounts,
@@ -65,7 +67,8 @@ public record NextStep(
         boolean byBatch,
         Pinning pinning,
         boolean together,
-        List<PlannedMount> earlier)
+        List<PlannedMount> earlier,
+        boolean allNodes)
         implements FollowUp {
     public enum Kind {
         /// Reloads what is down, at the nodes where it is, and nothing else.
@@ -95,7 +98,7 @@ public record NextStep(
             @Nullable String version,
             boolean byBatch,
             Pinning pinning) {
-        this(kind, mounts, scope, nodes, version, byBatch, pinning, false, List.of());
+        this(kind, mounts, scope, nodes, version, byBatch, pinning, false, List.of(), false);
     }
 
     private NextStep following(List<PlannedMount> moved, Set<MountPath> down) {
@@ -109,7 +112,39 @@ public record NextStep(
                 byBatch,
                 pinning,
                 allDown,
-                kind == Kind.STEP_DOWN ? List.of() : moved);
+                kind == Kind.STEP_DOWN ? List.of() : moved,
+                allNodes);
+    }
+
+    /// Returns the nodes that a button or command has to name.
+    public List<PlannedNode> namedNodes() {
+        return allNodes ? List.of() : nodes;
+    }
+
+    /// Returns a copy that takes all running nodes one after the other. Its plan stops if one of them doesn't answer.
+    private NextStep walking(RunningNodes running) {
+        List<PlannedNode> all = running.all().stream().map(PlannedNode::of).toList();
+        return new NextStep(
+                kind,
+                mounts,
+                ReloadScope.LOCAL,
+                all,
+                version,
+                byBatch,
+                pinning,
+                together,
+                earlier,
+                true);
+    }
+
+    /// Creates a way back in the usual scope.
+    private static NextStep back(List<MountPath> mounts, WayBack.To to, ClusterSnapshot now) {
+        ReloadScope scope = now.traits().offersGlobal() ? ReloadScope.GLOBAL : ReloadScope.LOCAL;
+        NextStep step =
+                new NextStep(
+                        Kind.GO_BACK, mounts, scope, List.of(), to.version(), false, to.pinning());
+        RunningNodes running = new RunningNodes(now);
+        return running.takeTurns() ? step.walking(running) : step;
     }
 
     /// Creates a step that sets a version on all mounts first, or none.
@@ -188,8 +223,7 @@ public record NextStep(
             return Optional.empty();
         }
         List<MountPath> paths = List.of(mount.mount().path());
-        ReloadScope scope =
-                now.snapshot().traits().offersGlobal() ? ReloadScope.GLOBAL : ReloadScope.LOCAL;
+
         List<FailedReload> failed =
                 now.failures()
                         .ever()
@@ -200,7 +234,7 @@ public record NextStep(
         return builds.filter(build -> failed.stream().noneMatch(f -> f.tried(build)))
                 .flatMap(build -> WayBack.to(now, mount.mount(), build).stream())
                 .findFirst()
-                .map(version -> new NextStep(Kind.GO_BACK, paths, scope, List.of(), version));
+                .map(version -> back(paths, new WayBack.To(version, Pinning.KEEP), now.snapshot()));
     }
 
     /// The registered versions of a mount's plugin, the highest first.
@@ -311,7 +345,7 @@ public record NextStep(
                         left.stream().filter(f -> f.node().covers(node.name(), node.asked()));
                 needed.get(n).or(unsettled(run.plan(), now, here));
             }
-            addAll(steps, Kind.RETRY, run, needed);
+            addAll(steps, Kind.RETRY, run, needed, now);
             if (steps.size() > before) {
                 return;
             }
@@ -333,7 +367,7 @@ public record NextStep(
                 needed.stream()
                         .filter(mounts -> !mounts.isEmpty())
                         .forEach(mounts -> mounts.or(first));
-                addAll(steps, Kind.CONTINUE, run, needed);
+                addAll(steps, Kind.CONTINUE, run, needed, now);
                 return;
             }
         }
@@ -491,33 +525,22 @@ public record NextStep(
     }
 
     private static void goBack(List<NextStep> steps, RunSeries series, Assessment now) {
-        ReloadRun run = series.last();
-        ReloadScope scope =
-                run.plan().traits().offersGlobal() ? ReloadScope.GLOBAL : ReloadScope.LOCAL;
         WayBack.after(series, now)
-                .forEach((to, mounts) ->
-                        steps.add(
-                                new NextStep(
-                                        Kind.GO_BACK,
-                                        List.copyOf(mounts),
-                                        scope,
-                                        List.of(),
-                                        to.version(),
-                                        false,
-                                        to.pinning())));
+                .forEach((to, mounts) -> steps.add(back(List.copyOf(mounts), to, now.snapshot())));
     }
 
     /// Adds one step, or with chosen nodes one for all nodes that need the same mounts.
     ///
     /// @param needed the mounts that each node needs, by its index
     private static void addAll(
-            List<NextStep> steps, Kind kind, ReloadRun run, List<BitSet> needed) {
+            List<NextStep> steps, Kind kind, ReloadRun run, List<BitSet> needed, Assessment now) {
         ReloadPlan plan = run.plan();
+        RunningNodes running = new RunningNodes(now.snapshot());
         Map<BitSet, List<PlannedNode>> together = new LinkedHashMap<>();
-        if (plan.choice().nodes().isEmpty()) {
+        if (!plan.atChosenNodes()) {
             BitSet anywhere = new BitSet();
             needed.forEach(anywhere::or);
-            together.put(anywhere, List.of());
+            together.put(anywhere, plan.walksAllNodes() ? plan.nodes() : List.of());
         } else {
             for (int n = 0; n < needed.size(); n++) {
                 together.computeIfAbsent(needed.get(n), _ -> new ArrayList<>())
@@ -526,7 +549,7 @@ public record NextStep(
         }
         together.forEach((mounts, nodes) -> {
             if (!mounts.isEmpty()) {
-                steps.add(
+                NextStep step =
                         new NextStep(
                                 kind,
                                 paths(plan, mounts),
@@ -534,7 +557,9 @@ public record NextStep(
                                 nodes,
                                 plan.choice().version(),
                                 plan.choice().byBatch(),
-                                plan.choice().pinning()));
+                                plan.choice().pinning());
+                steps.add(
+                        plan.walksAllNodes() && running.complete() ? step.walking(running) : step);
             }
         });
     }

@@ -94,6 +94,17 @@ public final class Repair {
         return Optional.empty();
     }
 
+    /// Returns true if the plugin of a failed connection is still pinned to the version that failed. Any other retry of its move
+    /// would set that version again.
+    public static boolean retryKeepsSettings(FailedReload connection, Assessment now) {
+        return now.snapshot()
+                .catalog()
+                .known()
+                .flatMap(catalog -> catalog.pin(PluginType.DATABASE, connection.plugin()))
+                .filter(pin -> pin.version().equals(connection.tried().version()))
+                .isPresent();
+    }
+
     private record Start(PluginType type, String plugin, PluginBuild build) {
         boolean isOf(FailedReload failure) {
             return type == failure.type()

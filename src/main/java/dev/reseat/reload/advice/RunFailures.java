@@ -10,7 +10,10 @@ import dev.reseat.reload.state.StepState;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
 import java.util.List;
 import java.util.Objects;
@@ -78,6 +81,16 @@ public record RunFailures(ReloadRun run, Damage damage) {
                                 .formatted(Plurals.some(standbys)));
     }
 
+    /// Names the standbys that a write may have crashed since the run was last checked.
+    public List<String> goneSince(ClusterSnapshot now) {
+        List<String> endangered = endangered();
+        return now.nodes().known().orElse(List.of()).stream()
+                .filter(n -> n.trouble() instanceof VaultFailure.Unreachable)
+                .map(Node::name)
+                .filter(endangered::contains)
+                .toList();
+    }
+
     private List<String> endangered() {
         if (!run.plan().traits().hazards().failureRestartsNode() || hangs()) {
             return List.of();
@@ -89,7 +102,7 @@ public record RunFailures(ReloadRun run, Damage damage) {
                                 ? n.role() != NodeRole.ACTIVE
                                 : !n.name().equals(newActive))
                 .map(PlannedNode::name)
-                .filter(n -> damage.at(n) > 0)
+                .filter(n -> damage.at(n) > 0 && !run.hasStopped(n))
                 .toList();
     }
 

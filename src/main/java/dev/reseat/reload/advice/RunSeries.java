@@ -14,6 +14,7 @@ import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.StepState;
 import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.reload.verdict.ReloadResults;
 import dev.reseat.vault.answer.Probe;
@@ -61,8 +62,7 @@ public record RunSeries(List<ReloadRun> runs) {
     /// its move, although it may share no mount with the last run.
     private List<ReloadRun> withOtherVersions(List<ReloadRun> before) {
         Set<RunId> own = runs.stream().map(r -> r.plan().id()).collect(Collectors.toSet());
-        Set<MountPath> mounts =
-                runs.stream().flatMap(r -> concerned(r).stream()).collect(Collectors.toSet());
+        Set<MountPath> mounts = paths();
         Predicate<ReloadRun> isOwn = r -> own.contains(r.plan().id());
         Predicate<ReloadRun> setsAnother =
                 r ->
@@ -160,6 +160,29 @@ public record RunSeries(List<ReloadRun> runs) {
         ReloadChoice a = one.plan().choice();
         ReloadChoice b = other.plan().choice();
         return Objects.equals(a.version(), b.version()) && a.pinning() == b.pinning();
+    }
+
+    /// Returns the mounts that these runs have planned or harmed, and the engines of their database connections.
+    public Set<MountPath> paths() {
+        Set<MountPath> paths = new HashSet<>();
+        for (ReloadRun run : runs) {
+            paths.addAll(concerned(run));
+            run.plan().connections().forEach(c -> paths.add(c.config().engine()));
+        }
+        return paths;
+    }
+
+    /// Returns true if a later run has sent a change of the same mounts, or has moved the same database plugin. The steps after
+    /// this series could then undo it.
+    public boolean overtakenBy(ReloadRun later) {
+        if (later.steps().stream().noneMatch(StepState::touched)) {
+            return false;
+        }
+        if (later.plan().choice().target() instanceof ReloadTarget.Connections move) {
+            return last().plan().connections().stream()
+                    .anyMatch(c -> c.plugin().equals(move.plugin()));
+        }
+        return later.plan().mounts().stream().map(PlannedMount::path).anyMatch(paths()::contains);
     }
 
     public ReloadRun last() {
@@ -318,6 +341,7 @@ public record RunSeries(List<ReloadRun> runs) {
         boolean has(MountPath mount, String node) {
             return mounts.contains(mount)
                     && (plan.followsActive()
+                            || plan.walksAllNodes()
                             || plan.nodes().stream().anyMatch(n -> n.name().equals(node)));
         }
     }

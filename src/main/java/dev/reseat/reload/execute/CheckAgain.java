@@ -109,6 +109,7 @@ public final class CheckAgain {
                 .forEach(d -> down.put(d.key(), d));
         List<PlannedNode> nodes = nodes();
         List<Node> listed = cluster.readNodes().known().orElse(List.of());
+        new OutageCheck(cluster, recorder, clock).take(listed, () -> true);
         NodeRestarts restarts = new NodeRestarts(cluster, listed, clock::now);
         LagCheck lag = new LagCheck(cluster, recorder, clock, listed);
         List<Runnable> tasks = new ArrayList<>();

@@ -49,12 +49,12 @@ record FinalCheck(
         } else if (!surveyed) {
             survey.before(last.get());
         }
-        inspect();
+        inspect(watching);
     }
 
-    private void inspect() {
+    private void inspect(BooleanSupplier watching) {
         ReloadPlan plan = recorder.run().plan();
-        if (plan.everywhere() && !plan.lasting().isEmpty()) {
+        if (plan.clusterWide() && !plan.lasting().isEmpty()) {
             // A new active node lists its standbys only a moment later.
             clock.pause(WaitTimes.FOR_STANDBYS);
         }
@@ -68,6 +68,7 @@ record FinalCheck(
                 new SettingsReader(cluster, recorder.run(), clock, threads).read(nodes);
         List<String> unconfirmed = unconfirmed(nodes, isGone(listed) || !settings.complete());
         recorder.record((n, at) -> new ReloadEvent.Inspected(n, at, settings.read(), unconfirmed));
+        new OutageCheck(cluster, recorder, clock).take(nodes, watching);
     }
 
     private static boolean isGone(Part<List<Node>> listed) {

@@ -92,6 +92,10 @@ public record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
         boolean unnamed =
                 planned.unnamedStandby()
                         && nodes.stream().noneMatch(n -> n.asked().equals(step.asked()));
+        if (plan.walksAllNodes()) {
+            // After a failover, the active node hasn't gone first.
+            return active(nodes, plan.nodes().getFirst()).or(() -> chosen(nodes, step, planned));
+        }
         return unnamed ? Optional.empty() : chosen(nodes, step, planned);
     }
 
@@ -186,20 +190,20 @@ public record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
                 : !there.isEmpty() || nodes.stream().anyMatch(planned::is);
     }
 
-    /// A node that joined or returned after the review would be reloaded too, and it has no cells.
+    /// A node that joined or returned after the review has no cells.
     private Optional<String> nodeJoined(List<Node> nodes) {
         return joined(plan, nodes).stream()
                 .findFirst()
                 .map(name ->
-                        name
-                                + " wasn’t serving when this plan was made, and would be reloaded too. Review the new plan and try again.");
+                        "%s wasn’t serving when this plan was made, and would be %s. Review the new plan and try again."
+                                .formatted(name, plan.everywhere() ? "reloaded too" : "left out"));
     }
 
-    /// Names the nodes that serve and that the plan reaches, although it doesn't list them.
+    /// Names the nodes that serve and that the plan should reach, although it doesn't list them.
     static List<String> joined(ReloadPlan plan, List<Node> nodes) {
         return nodes.stream()
                 .filter(n ->
-                        plan.everywhere()
+                        plan.clusterWide()
                                 && !n.absent()
                                 && !n.unrouted()
                                 && plan.nodes().stream().noneMatch(p -> p.is(n)))

@@ -5,6 +5,7 @@ import dev.reseat.reload.Step;
 import dev.reseat.reload.state.Cell;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.Cluster;
+import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.Probe;
@@ -40,12 +41,35 @@ record RefusalCheck(Cluster cluster, ReloadRun run) {
                     ? new Answer.Lost("the answer is wrapped, although a mount has changed")
                     : refused;
         }
+        if (refused.status() == 307 && step.wire().forbidsForwarding()) {
+            return redirected(step);
+        }
         if (refused.status() == 307 || refused.status() == 500) {
             return withoutLead(step, refused, took);
         }
         return step.byName() && OF_PLUGINS.contains(refused.status())
                 ? byName(step, refused)
                 : refused;
+    }
+
+    /// A standby redirects before it begins, or when a plugin tries to write as it starts. Only the latter leaves a mount down.
+    private Answer redirected(Step step) {
+        for (int m : step.mounts()) {
+            Probe probe = cluster.probe(step.asked(), run.plan().mounts().get(m).path());
+            if (probe instanceof Probe.Down) {
+                return new Answer.Failed(307, PluginErrorGuide.REDIRECTED, List.of());
+            }
+            if (probe instanceof Probe.CannotTell) {
+                return new Answer.Lost(
+                        "the standby pointed to the active node, and hasn’t shown what it did before that");
+            }
+        }
+        if (changed(step)) {
+            return new Answer.Lost(
+                    "the standby pointed to the active node, although a mount has changed");
+        }
+        String why = "the standby pointed to the active node, and its mounts work as before";
+        return new Answer.Refused(307, why, why);
     }
 
     /// A node that steps down during a reload still restarts plugins. It fails to record that, and only then redirects to the next

@@ -12,12 +12,13 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /// Holds a reload back until its standbys have the versions that the plan has set. They would start the old version before.
+/// A standby whose turn follows the active node's also needs what the plugin has migrated there, because it can't write itself.
 record VersionWait(Cluster cluster, ReloadPlan plan, RunClock clock) {
     /// Returns why the step must not be sent. A node that gives no answer is left to the other checks.
     Optional<Stop> closed(Step step, BooleanSupplier wanted) {
         Optional<Step> set =
                 plan.steps().subList(0, step.number()).reversed().stream()
-                        .filter(Step.SetVersion.class::isInstance)
+                        .filter(this::writes)
                         .findFirst();
         if (set.isEmpty() || !(step instanceof Step.Reload) || !plan.traits().othersRunPlugins()) {
             return Optional.empty();
@@ -61,6 +62,17 @@ record VersionWait(Cluster cluster, ReloadPlan plan, RunClock clock) {
             }
         }
         return Optional.empty();
+    }
+
+    private boolean writes(Step earlier) {
+        if (earlier instanceof Step.SetVersion) {
+            return true;
+        }
+        PlannedNode first = plan.nodes().getFirst();
+        return plan.traits().standbysCanCrash()
+                && plan.choice().nodeByNode()
+                && first.role() == NodeRole.ACTIVE
+                && earlier.asked().equals(first.asked());
     }
 
     private boolean hasTimeLeft(RaftWait wait, Duration begun) {

@@ -4,6 +4,7 @@ import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.RunningNodes;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
@@ -23,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 public final class ExpectedNodes {
     private static final String NO_ROUTE = "not reachable from here";
     private static final String REPLICATED = "it reports replicated data, not what it runs itself";
-    private static final String LIMITED_TOKEN = "standbys don’t answer a token with limited uses";
 
     private ExpectedNodes() {}
 
@@ -44,7 +44,8 @@ public final class ExpectedNodes {
                         && node.role() == NodeRole.STANDBY
                         && snapshot.token().known().filter(t -> t.usesLeft() > 0).isPresent();
         return forwards && node.unseen() == null
-                ? new PlannedNode(node.name(), node.asked(), node.role(), LIMITED_TOKEN)
+                ? new PlannedNode(
+                        node.name(), node.asked(), node.role(), RunningNodes.LIMITED_TOKEN)
                 : node;
     }
 
@@ -68,7 +69,7 @@ public final class ExpectedNodes {
         }
         String unseen = unseen(traits);
         for (Node n : nodes) {
-            if (first.is(n) || absent(snapshot, n) || runsNoPlugins(traits, n)) {
+            if (first.is(n) || snapshot.absent(n) || runsNoPlugins(traits, n)) {
                 continue;
             }
             String why = unseen == null ? n.failure().map(_ -> why(n)).orElse(null) : unseen;
@@ -155,36 +156,25 @@ public final class ExpectedNodes {
         return node.unrouted() && silent ? NO_ROUTE : trouble.brief();
     }
 
-    /// Returns true if a node runs nothing: it is sealed, or the active node no longer hears from it.
-    public static boolean absent(ClusterSnapshot snapshot, Node node) {
-        return node.seal().closed() || (node.absent() && listsStandbys(snapshot));
-    }
-
     /// Names the members of the cluster that run nothing. Those that stopped before Reseat connected are known only to raft.
     public static List<String> absent(ClusterSnapshot snapshot) {
         Stream<String> known =
                 snapshot.nodes().known().orElse(List.of()).stream()
-                        .filter(n -> absent(snapshot, n))
+                        .filter(snapshot::absent)
                         .map(Node::name);
         Stream<String> members =
                 snapshot.unlisted().stream()
-                        .filter(_ -> listsStandbys(snapshot))
+                        .filter(_ -> snapshot.listsStandbys())
                         .map(Raft.Server::id);
         return Stream.concat(known, members).toList();
     }
 
-    /// Returns false if it means nothing that a node is missing from the cluster's list. A node that has just become active lists
-    /// only itself.
-    private static boolean listsStandbys(ClusterSnapshot snapshot) {
-        return snapshot.nodes() instanceof Part.Known<List<Node>>(var nodes, _)
-                && nodes.stream().anyMatch(n -> n.lastEcho() != null);
-    }
-
     /// The active node comes last, because most clients depend on it. It comes first where
-    /// a standby's reload would reach it before the new binary is verified.
+    /// a standby's reload would reach it before the new binary is verified, and where a standby
+    /// that can't migrate the plugin's data may crash.
     private static List<PlannedNode> oneAfterTheOther(
             List<Node> nodes, List<NodeAddress> chosen, ServerTraits traits) {
-        boolean activeFirst = traits.hazards().standbyReloadsActive();
+        boolean activeFirst = traits.hazards().standbyReloadsActive() || traits.standbysCanCrash();
         return chosen.stream()
                 .map(a -> {
                     Optional<Node> node =
@@ -220,7 +210,7 @@ public final class ExpectedNodes {
             case Part.Unreadable<List<Node>> u -> u.why().brief();
             case Part.Awaited<List<Node>> _ -> "the nodes haven’t been read";
             case Part.Known<List<Node>> _ ->
-                    snapshot.unlisted().isEmpty() || listsStandbys(snapshot)
+                    snapshot.unlisted().isEmpty() || snapshot.listsStandbys()
                             ? ""
                             : snapshot.unlisted().getFirst().id()
                                     + " belongs to the cluster but wasn’t in its list of nodes";

@@ -4,6 +4,7 @@ import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
@@ -22,6 +23,7 @@ import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeRole;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -156,6 +158,19 @@ final class FailureChecks {
                 .toList();
     }
 
+    /// Orders the nodes of a plan: the active one, the standbys on which its builds have failed, those with another failure, the
+    /// rest. A further failure then hits a node that is in danger already.
+    Comparator<PlannedNode> failedStandbysFirst() {
+        return Comparator.comparing((PlannedNode n) -> n.role() != NodeRole.ACTIVE)
+                .thenComparing(n -> noneAt(n, repeated.stream().filter(f -> !f.suspected())))
+                .thenComparing(n -> noneAt(n, repeated.stream()))
+                .thenComparing(n -> noneAt(n, now.failures().open()));
+    }
+
+    private static boolean noneAt(PlannedNode node, Stream<FailedReload> failures) {
+        return failures.noneMatch(f -> f.node().is(node.name(), node.asked()));
+    }
+
     void addTo(CheckList found, Instant time) {
         Map<List<Object>, List<FailedReload>> byBuild = new LinkedHashMap<>();
         repeated.stream()
@@ -170,8 +185,18 @@ final class FailureChecks {
                 .ifPresent(why -> found.warn(RiskKind.UNSEEN, Code.HISTORY_UNREAD, why));
     }
 
-    /// Stops a cluster-wide reload of further mounts, because its canary would pass although a standby fails again.
+    /// Stops a plan that would carry a build's failure from one standby to more mounts or nodes.
     void addHidden(ReloadPlan plan, CheckList found, Instant time) {
+        Optional<Check> skipped = new SkippedStandby(now, plan, time).find(repeated);
+        if (skipped.isPresent()) {
+            found.add(skipped.get());
+        } else {
+            addHiddenByGlobal(plan, found, time);
+        }
+    }
+
+    /// The canary of a global reload would pass although a standby fails again.
+    private void addHiddenByGlobal(ReloadPlan plan, CheckList found, Instant time) {
         if (plan.choice().scope() != ReloadScope.GLOBAL) {
             return;
         }

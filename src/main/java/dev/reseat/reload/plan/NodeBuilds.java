@@ -1,9 +1,12 @@
 package dev.reseat.reload.plan;
 
+import dev.reseat.reload.ExpectedBuild;
+import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
@@ -11,7 +14,10 @@ import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The builds that each node runs, by its own mount table. A node without one counts as running the same as the active node.
@@ -44,5 +50,27 @@ final class NodeBuilds {
                 && now != null
                 && next instanceof NextStart.Row row
                 && !row.plugin().build().version().equals(now.version());
+    }
+
+    /// Finds the mounts that run their build on the plan's first node, but not yet on all others.
+    Set<MountPath> unfinished(List<PlannedMount> mounts, List<PlannedNode> nodes) {
+        Set<MountPath> found = new HashSet<>();
+        for (PlannedMount m : mounts) {
+            MountLocation here = new MountLocation(snapshot.namespace(), m.path());
+            if (m.expectation() instanceof ExpectedBuild.SameBinary(var build)
+                    && nodes.stream()
+                            .anyMatch(n ->
+                                    !running.getOrDefault(new Place(n.asked(), here), build)
+                                            .equals(build))) {
+                found.add(m.path());
+            }
+        }
+        return found;
+    }
+
+    /// Returns true if one of these mounts gets another build on one of these nodes.
+    boolean changedBy(List<PlannedMount> mounts, List<PlannedNode> nodes) {
+        return mounts.stream().anyMatch(PlannedMount::changes)
+                || !unfinished(mounts, nodes).isEmpty();
     }
 }

@@ -7,6 +7,7 @@ import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.RiskKind;
+import dev.reseat.reload.RunningNodes;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
@@ -32,6 +33,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
         chosen();
         restarts();
         others();
+        new QuorumChecks(snapshot, plan, found).add();
         new UnseenNodeChecks(snapshot, plan, found).add();
         new StandbyFiles(snapshot, found).forAbsent(plan);
         address();
@@ -218,8 +220,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
                     Code.RELOAD_SPREADS,
                     "Only one node gets the request, but on this version the standbys reload too, or restart"
                             + " all their plugins.");
-        } else if (plan.choice().scope() == ReloadScope.LOCAL
-                && plan.nodes().size() < nodes().size()) {
+        } else if (plan.choice().scope() == ReloadScope.LOCAL && leavesNodesOut()) {
             String kept =
                     plan.choice().nodeByNode()
                             ? "Not in this plan: " + leftOut() + ". What runs there doesn’t change."
@@ -236,6 +237,14 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
                 found.note(code, text);
             }
         }
+    }
+
+    /// Another check names the nodes that are sealed or stopped.
+    private boolean leavesNodesOut() {
+        if (plan.traits().standbysCanCrash() && plan.choice().nodeByNode()) {
+            return plan.nodes().size() < new RunningNodes(snapshot).all().size();
+        }
+        return plan.nodes().size() < nodes().size();
     }
 
     private String leftOut() {

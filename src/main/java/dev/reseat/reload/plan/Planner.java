@@ -32,6 +32,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -111,8 +112,14 @@ public final class Planner {
             // One request by name has no canary.
             return plan(assessment, listing(wanted, chosen), connection);
         }
+        Set<MountPath> unfinished = Set.of();
+        if (traits.standbysCanCrash() && choice.nodeByNode()) {
+            nodes.sort(failures.failedStandbysFirst());
+            unfinished = builds.unfinished(mounts, nodes);
+        }
         StepSplitter.Cut cut =
-                StepSplitter.cut(mounts, canaries, choice, traits, nodes, snapshot.namespace());
+                StepSplitter.cut(
+                        mounts, canaries, unfinished, choice, traits, nodes, snapshot.namespace());
 
         ReloadPlan bare =
                 new ReloadPlan(

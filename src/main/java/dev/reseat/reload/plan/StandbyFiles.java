@@ -50,8 +50,7 @@ final class StandbyFiles {
     static Optional<StandbyFiles> ofPlainStandbys(ClusterSnapshot snapshot, CheckList found) {
         List<String> plain =
                 snapshot.nodes().known().orElse(List.of()).stream()
-                        .filter(n ->
-                                n.role() == NodeRole.STANDBY && !ExpectedNodes.absent(snapshot, n))
+                        .filter(n -> n.role() == NodeRole.STANDBY && !snapshot.absent(n))
                         .map(Node::name)
                         .toList();
         return plain.isEmpty()

@@ -5,12 +5,13 @@ import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.PlannedRequests;
 import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Step;
 import dev.reseat.vault.address.Namespace;
-import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.PlannedRequest;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,7 +27,8 @@ import java.util.stream.IntStream;
 /// Divides mounts into requests, which each node gets if they are reloaded one after the other. A version is
 /// set before the mounts are reloaded: on all of them, or on those of each request. External plugins come
 /// before builtins, one plugin after another. Mounts that change come first, so that a canary can be verified.
-/// A mount on which the same build has failed comes before them, alone at any pace.
+/// Before them come those that only some nodes have changed. A mount on which the same build has failed is the very first, alone
+/// at any pace.
 final class StepSplitter {
     private static final int FEW = 5;
 
@@ -41,31 +43,35 @@ final class StepSplitter {
     record Cut(List<PlannedMount> mounts, List<Step> steps) {}
 
     private final ReloadChoice choice;
+    private final ServerTraits traits;
     private final Namespace namespace;
     private final List<PlannedMount> ordered = new ArrayList<>();
     private final List<Request> requests = new ArrayList<>();
 
     private record Request(Step.Role role, PlannedRequest wire, List<Integer> mounts) {}
 
-    private StepSplitter(ReloadChoice choice, Namespace namespace) {
+    private StepSplitter(ReloadChoice choice, ServerTraits traits, Namespace namespace) {
         this.choice = choice;
+        this.traits = traits;
         this.namespace = namespace;
     }
 
     /// @param failed the mounts on which the same build has failed, the likeliest to fail again first
+    /// @param unfinished the mounts that run their build on some nodes only
     static Cut cut(
             List<PlannedMount> mounts,
             List<MountPath> failed,
+            Set<MountPath> unfinished,
             ReloadChoice choice,
             ServerTraits traits,
             List<PlannedNode> nodes,
             Namespace namespace) {
-        StepSplitter steps = new StepSplitter(choice, namespace);
+        StepSplitter steps = new StepSplitter(choice, traits, namespace);
         int largest =
                 traits.jsonStrings() == 0 ? LARGEST : Math.min(LARGEST, traits.jsonStrings() / 2);
         switch (choice.target()) {
             case ReloadTarget.OfPlugin p -> steps.byName(p.name(), mounts);
-            case ReloadTarget.OfMounts _ -> steps.byMounts(mounts, failed, largest);
+            case ReloadTarget.OfMounts _ -> steps.byMounts(mounts, failed, unfinished, largest);
             case ReloadTarget.Rehearsal _, ReloadTarget.Connections _ -> {
                 return new Cut(List.of(), List.of());
             }
@@ -143,22 +149,32 @@ final class StepSplitter {
         List<Step> steps = new ArrayList<>();
         List<List<Integer>> groups = nodeGroups(nodes);
         pins(nodes, steps);
-        if (choice.byBatch()) {
+        if (!choice.byBatch()) {
+            set(IntStream.range(0, ordered.size()).boxed().toList(), nodes, steps);
+        }
+        if (choice.byBatch() || traits.standbysCanCrash()) {
             for (Request r : requests) {
-                set(r.mounts(), nodes, steps);
+                if (choice.byBatch()) {
+                    set(r.mounts(), nodes, steps);
+                }
                 groups.forEach(reached -> add(r, reached, nodes, steps));
             }
         } else {
-            set(IntStream.range(0, ordered.size()).boxed().toList(), nodes, steps);
             groups.forEach(reached -> requests.forEach(r -> add(r, reached, nodes, steps)));
         }
         return List.copyOf(steps);
     }
 
-    private static void add(
-            Request r, List<Integer> reached, List<PlannedNode> nodes, List<Step> steps) {
-        NodeAddress asked = nodes.get(reached.getFirst()).asked();
-        steps.add(new Step.Reload(steps.size(), r.role(), r.wire(), asked, r.mounts(), reached));
+    /// A standby forwards a reload whose plugin tries to write. The active node would then reload, and its write crash the standby.
+    private void add(Request r, List<Integer> reached, List<PlannedNode> nodes, List<Step> steps) {
+        PlannedNode node = nodes.get(reached.getFirst());
+        boolean standby =
+                traits.standbysCanCrash()
+                        && choice.scope() == ReloadScope.LOCAL
+                        && node.role() == NodeRole.STANDBY
+                        && node.unseen() == null;
+        PlannedRequest wire = standby ? r.wire().unforwarded() : r.wire();
+        steps.add(new Step.Reload(steps.size(), r.role(), wire, node.asked(), r.mounts(), reached));
     }
 
     /// Groups the nodes that one request should reach; the first of each group gets it. A node that needs a restart gets
@@ -192,9 +208,14 @@ final class StepSplitter {
                 mounts.size());
     }
 
-    private void byMounts(List<PlannedMount> chosen, List<MountPath> failed, int largest) {
+    private void byMounts(
+            List<PlannedMount> chosen,
+            List<MountPath> failed,
+            Set<MountPath> unfinished,
+            int largest) {
         Map<MountPath, Integer> rank = new HashMap<>();
         failed.forEach(path -> rank.put(path, rank.size()));
+        unfinished.forEach(path -> rank.putIfAbsent(path, failed.size()));
         List<PlannedMount> mounts = new ArrayList<>(chosen);
         mounts.sort(Comparator.comparingInt(m -> rank.getOrDefault(m.path(), rank.size())));
         if (!failed.isEmpty() && !mounts.getFirst().external() && mounts.size() > 1) {
@@ -215,7 +236,7 @@ final class StepSplitter {
             changingFirst.sort(
                     Comparator.comparingInt(
                             m -> rank.containsKey(m.path()) ? 0 : m.changes() ? 1 : 2));
-            external(changingFirst, rank.containsKey(changingFirst.getFirst().path()));
+            external(changingFirst, failed.contains(changingFirst.getFirst().path()));
         }
         lists(builtins, choice.pace() == Pace.ONE_BY_ONE ? 1 : largest);
     }

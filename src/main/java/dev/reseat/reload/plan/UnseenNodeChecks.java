@@ -61,7 +61,7 @@ record UnseenNodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
         List<String> planned = List.copyOf(unseen.keySet());
         List<String> beside = new ArrayList<>();
         for (Node n : snapshot.nodes().known().orElse(List.of())) {
-            if (n.failure().isPresent() && !ExpectedNodes.absent(snapshot, n)) {
+            if (n.failure().isPresent() && !snapshot.absent(n)) {
                 if (plan.reachesAll()) {
                     unseen.putIfAbsent(n.name(), ExpectedNodes.why(n));
                 } else {

@@ -82,10 +82,26 @@ public final class EventText {
                             + " step "
                             + (e.step() + 1)
                             + (e.index() == 0 ? "" : " · raft index " + e.index());
+            case ReloadEvent.Outage e -> outage(e);
             case ReloadEvent.Stopped e -> e.why();
             case ReloadEvent.Closed e ->
                     "Verdict: " + e.verdict().shown() + ". " + e.verdict().sentence();
         };
+    }
+
+    /// Names the worst of an outage, without a period.
+    public static String outage(ReloadEvent.Outage e) {
+        if (e.stopped().isEmpty()) {
+            return e.leaderless()
+                    ? "The cluster has no active node, and saves nothing"
+                    : "No node is known to have stopped";
+        }
+        String stopped =
+                Plurals.some(e.stopped())
+                        + (e.stopped().size() == 1
+                                ? " has crashed or stopped"
+                                : " have crashed or stopped");
+        return e.leaderless() ? "The cluster has lost its quorum: " + stopped : stopped;
     }
 
     private static String logged(ReloadEvent.Logged e, ReloadPlan plan) {
@@ -280,6 +296,7 @@ public final class EventText {
             case ReloadEvent.TakenOver e when e.node().isEmpty() -> Weight.BAD;
             case ReloadEvent.TakenOver _ -> plan.stepsDown() ? Weight.GOOD : Weight.NOTABLE;
             case ReloadEvent.CheckedAgain e when e.allWell() -> Weight.GOOD;
+            case ReloadEvent.Outage e -> e.over() ? Weight.PLAIN : Weight.BAD;
             case ReloadEvent.CheckedAgain e ->
                     e.down().isEmpty() && e.impaired().isEmpty() ? Weight.UNKNOWN : Weight.BAD;
             case ReloadEvent.Inspected e ->

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param checkedAgain the newest check after the verdict
 /// @param listed the newest reading of a catalog entry
 /// @param inspected the newest reading of what the mounts are set to
+/// @param outage the newest finding about nodes that have stopped
 /// @param connections each check of database connections, oldest first
 /// @param logs the warnings and errors of the nodes' logs, and the gaps in them, oldest first
 /// @param unanswered counts the requests outside the steps that have no answer
@@ -29,6 +30,7 @@ record LatestEvents(
         ReloadEvent.@Nullable CheckedAgain checkedAgain,
         ReloadEvent.@Nullable Listed listed,
         ReloadEvent.@Nullable Inspected inspected,
+        ReloadEvent.@Nullable Outage outage,
         List<ReloadEvent.ConnectionsChecked> connections,
         List<ReloadEvent> logs,
         int unanswered,
@@ -40,6 +42,7 @@ record LatestEvents(
                 null,
                 null,
                 List.of(),
+                null,
                 null,
                 null,
                 null,
@@ -63,6 +66,7 @@ record LatestEvents(
                 event instanceof ReloadEvent.CheckedAgain e ? e : checkedAgain,
                 event instanceof ReloadEvent.Listed e ? e : listed,
                 event instanceof ReloadEvent.Inspected e ? e : inspected,
+                event instanceof ReloadEvent.Outage e ? e : outage,
                 event instanceof ReloadEvent.ConnectionsChecked e
                         ? Stream.concat(connections.stream(), Stream.of(e)).toList()
                         : connections,

@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The mounts of a run that are set to a version which they don't run, and those that somebody else has set meanwhile. The next
 /// restart or change of the active node starts that version, whether it works or not. Pure.
-public record PendingVersions(List<Entry> entries) {
+///
+/// @param begun true if some nodes run the version of such a mount already
+public record PendingVersions(List<Entry> entries, boolean begun) {
     /// One mount.
     ///
     /// @param version as the user knows it
@@ -44,6 +46,7 @@ public record PendingVersions(List<Entry> entries) {
     /// Uses the newest readings. Without them, as after a crash, goes by the requests that were sent.
     public static PendingVersions of(ReloadRun run) {
         List<Entry> entries = new ArrayList<>();
+        boolean begun = false;
         if (run.steps().stream().anyMatch(StepState::touched)) {
             Map<Integer, ReloadEvent.Setting> read = new HashMap<>();
             run.inspected().ifPresent(i -> i.settings().forEach(s -> read.put(s.mount(), s)));
@@ -54,10 +57,12 @@ public record PendingVersions(List<Entry> entries) {
                         set.get(m)
                                 ? By.THIS_RUN
                                 : perhaps.get(m) ? By.PERHAPS_THIS_RUN : By.EARLIER;
-                entry(run, m, by, read.get(m)).ifPresent(entries::add);
+                Optional<Entry> entry = entry(run, m, by, read.get(m));
+                entry.ifPresent(entries::add);
+                begun |= entry.isPresent() && run.cells().countsOfMount(m).verified() > 0;
             }
         }
-        return new PendingVersions(entries);
+        return new PendingVersions(entries, begun && run.plan().walksAllNodes());
     }
 
     private static Optional<Entry> entry(
@@ -159,7 +164,8 @@ public record PendingVersions(List<Entry> entries) {
         return String.join(" ", lines);
     }
 
-    private static String sentence(By by, String version, List<String> paths) {
+    private String sentence(By by, String version, List<String> paths) {
+        String where = begun ? " on every node" : "";
         String names = Plurals.some(paths);
         return switch (by) {
             case SOMEBODY_ELSE -> "Somebody else has set %s to %s.".formatted(names, version);
@@ -167,9 +173,14 @@ public record PendingVersions(List<Entry> entries) {
                     "%s may be set to %s without running it.".formatted(names, version);
             case EARLIER, THIS_RUN ->
                     paths.size() == 1
-                            ? "%s is set to %s but doesn’t run it.".formatted(names, version)
-                            : "%s are set to %s but don’t run it: %s."
-                                    .formatted(Plurals.of(paths.size(), "mount"), version, names);
+                            ? "%s is set to %s but doesn’t run it%s."
+                                    .formatted(names, version, where)
+                            : "%s are set to %s but don’t run it%s: %s."
+                                    .formatted(
+                                            Plurals.of(paths.size(), "mount"),
+                                            version,
+                                            where,
+                                            names);
         };
     }
 }

@@ -243,6 +243,15 @@ public final class ReloadRun {
         return Optional.ofNullable(latest.inspected());
     }
 
+    /// The nodes that have stopped, by the newest check. Empty if none has, or if they are back.
+    public Optional<ReloadEvent.Outage> outage() {
+        return Optional.ofNullable(latest.outage()).filter(o -> !o.over());
+    }
+
+    public boolean hasStopped(String node) {
+        return outage().filter(o -> o.stopped().contains(node)).isPresent();
+    }
+
     /// Each check of database connections, oldest first. See [ConnectionResults].
     public List<ReloadEvent.ConnectionsChecked> connectionChecks() {
         return latest.connections();

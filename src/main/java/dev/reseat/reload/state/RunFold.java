@@ -67,6 +67,7 @@ final class RunFold {
                     ReloadEvent.LogMissed _,
                     ReloadEvent.Reported _,
                     ReloadEvent.CheckedAgain _,
+                    ReloadEvent.Outage _,
                     ReloadEvent.Requested _,
                     ReloadEvent.Listed _,
                     ReloadEvent.Requesting _,

@@ -4,7 +4,9 @@ import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.text.Plurals;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /// Says which mounts and nodes a run left as they were.
 public final class NotReloadedSentences {
@@ -14,6 +16,9 @@ public final class NotReloadedSentences {
     public static List<String> of(ReloadRun run) {
         int mounts = run.plan().mounts().size();
         int nowhere = run.mountsNotTouched();
+        if (run.plan().walksAllNodes()) {
+            return ofWalk(run);
+        }
         if (!run.plan().choice().nodeByNode() || nowhere == mounts) {
             return nowhere == 0
                     ? List.of()
@@ -40,6 +45,31 @@ public final class NotReloadedSentences {
             lines.add(
                     "Restart %s too: no reload brings the changed version there."
                             .formatted(Plurals.some(restarts)));
+        }
+        return lines;
+    }
+
+    /// Each batch reaches all nodes before the next, so only one can be unfinished.
+    private static List<String> ofWalk(ReloadRun run) {
+        List<String> lines = new ArrayList<>();
+        int nowhere = run.mountsNotTouched();
+        if (nowhere > 0) {
+            lines.add(Plurals.of(nowhere, "mount") + " not reloaded.");
+        }
+        BitSet unfinished = run.mountsTouchedAt(0);
+        List<String> behind =
+                IntStream.range(0, run.nodes().size())
+                        .filter(n -> !run.mountsTouchedAt(n).equals(unfinished))
+                        .mapToObj(n -> run.nodes().get(n).name())
+                        .toList();
+        unfinished.andNot(run.mountsTouchedAt(run.nodes().size() - 1));
+        if (!behind.isEmpty()) {
+            List<String> paths =
+                    unfinished.stream()
+                            .mapToObj(m -> run.plan().mounts().get(m).path().value())
+                            .toList();
+            lines.add(
+                    "%s not reloaded on %s.".formatted(Plurals.some(paths), Plurals.some(behind)));
         }
         return lines;
     }

@@ -108,6 +108,8 @@ public record ReloadResults(
                                 everywhere(run, p.place().mount()),
                                 asked(run, p) || p.cell().log().proves(),
                                 ReloadPlan.starts(run.plan().choice(), p.mount())));
+            } else if (!p.cell().state().bad() && run.hasStopped(p.node().name())) {
+                failed.add(failure(run, p, Sign.SUSPECTED, "the node stopped during this reload"));
             } else if (!p.cell().state().bad()
                     && run.errorBeforeFailover(p.place()).isEmpty()
                     && run.steps().get(run.stepOf(p.place())).unanswered()) {
@@ -288,7 +290,7 @@ public record ReloadResults(
 
     private static boolean everywhere(ReloadRun run, int mount) {
         Cells.Counts counts = run.cells().countsOfMount(mount);
-        return run.plan().everywhere()
+        return run.plan().clusterWide()
                 && run.plan().origin().unlisted().isEmpty()
                 && counts.verified() + counts.unverified() == counts.all();
     }

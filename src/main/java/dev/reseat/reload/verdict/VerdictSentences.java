@@ -342,6 +342,11 @@ final class VerdictSentences {
             return "%s No log line shows the restart of %s on %s."
                     .formatted(respond(all), mounts(others), Plurals.some(silent));
         }
+        if (plan.walksAllNodes()
+                && open.stream().allMatch(m -> run.cells().countsOfMount(m).verified() > 0)) {
+            // An earlier run had stopped between the nodes.
+            return running(all);
+        }
         if (sure.isEmpty()) {
             return respond(others) + noTrace(others, one ? " It" : " They", one).orElse("");
         }

@@ -10,6 +10,7 @@ import static dev.reseat.reload.Verdict.Word.REFUSED;
 import static dev.reseat.reload.Verdict.Word.UNKNOWN;
 import static dev.reseat.reload.Verdict.Word.VERIFIED;
 
+import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
@@ -18,6 +19,7 @@ import dev.reseat.reload.Verdict;
 import dev.reseat.reload.Verdict.Detail;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ConnectionResults;
+import dev.reseat.reload.state.EventText;
 import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.StepState;
@@ -56,7 +58,23 @@ public final class Verdicts {
     /// Decides the verdict of a run in its current state. Linear in its cells.
     public static Verdict of(ReloadRun run) {
         Verdict verdict = new Verdicts(run).decide();
-        return run.plan().changesSettings() ? verdict : ConnectionResults.of(run).weigh(verdict);
+        if (run.plan().changesSettings()) {
+            return verdict;
+        }
+        Verdict weighed = ConnectionResults.of(run).weigh(verdict);
+        return run.outage().map(outage -> beginningWith(outage, weighed)).orElse(weighed);
+    }
+
+    /// A node that has stopped matters more than any mount.
+    private static Verdict beginningWith(ReloadEvent.Outage outage, Verdict verdict) {
+        boolean understated = verdict.confirmed() || (outage.leaderless() && verdict.good());
+        return new Verdict(
+                understated ? PARTIAL : verdict.word(),
+                EventText.outage(outage) + ". " + verdict.sentence(),
+                verdict.beside(),
+                verdict.carriedBy(),
+                understated ? Detail.NONE : verdict.detail(),
+                verdict.remarks());
     }
 
     private Verdict decide() {

@@ -5,6 +5,7 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.advice.RunFailures;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
@@ -82,6 +83,7 @@ public record RunView(
     }
 
     /// Finds the run's mounts that have gone down since its end. After a good end, also those that can't save, without a node.
+    /// Adds those whose standby may have crashed since.
     /// Ignores an older snapshot, and nodes that a check wouldn't ask.
     public Set<DownMount.Key> downSince(Assessment now) {
         if (run().endedAt().filter(end -> after(now.snapshot(), end)).isEmpty()) {
@@ -109,6 +111,8 @@ public record RunView(
             }
         }
         found.removeAll(keys(damage));
+        List<String> gone = new RunFailures(run(), damage).goneSince(now.snapshot());
+        keys(damage).stream().filter(key -> gone.contains(key.node())).forEach(found::add);
         return found;
     }
 

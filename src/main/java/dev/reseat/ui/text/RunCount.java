@@ -1,5 +1,6 @@
 package dev.reseat.ui.text;
 
+import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunName;
 import dev.reseat.reload.state.Cells;
 import dev.reseat.reload.state.ReloadRun;
@@ -12,7 +13,7 @@ public record RunCount(int done, int all, String words) {
     /// Counts a run in linear time over its nodes.
     public static RunCount of(ReloadRun run) {
         int nodes = run.plan().nodes().size();
-        if (nodes == 1 || (run.plan().steps().size() > 1 && !run.plan().choice().nodeByNode())) {
+        if (nodes == 1 || goesByMounts(run.plan())) {
 
             int all = run.plan().mounts().size();
 
@@ -41,5 +42,12 @@ public record RunCount(int done, int all, String words) {
 
     public String number() {
         return Messages.text("reload.count", done, all);
+    }
+
+    private static boolean goesByMounts(ReloadPlan plan) {
+        if (plan.walksAllNodes()) {
+            return plan.steps().getLast().mounts().size() < plan.mounts().size();
+        }
+        return plan.steps().size() > 1 && !plan.choice().nodeByNode();
     }
 }

@@ -1,5 +1,6 @@
 package dev.reseat.vault.answer;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /// A request exactly as it is sent, but without secrets. The preview, every *Copy as*, the journal and the POST itself use
@@ -15,9 +16,24 @@ public record PlannedRequest(String method, String path, List<Header> headers, S
         /// With `consistency_missing_header_forward`, standbys of OpenBao from 2.7 forward all others, even `sys/health`. The
         /// value is the default of all servers that know the header, and only matters beside `X-Vault-Index`.
         public static final Header OWN_STATE = new Header("X-Vault-Inconsistent", "fail");
+
+        /// Makes a standby answer with a redirect where it would pass the request on to the active node.
+        public static final Header NO_FORWARDING =
+                new Header("X-Vault-No-Request-Forwarding", "true");
     }
 
     public PlannedRequest {
         headers = List.copyOf(headers);
+    }
+
+    /// Returns a copy that no other node may carry out.
+    public PlannedRequest unforwarded() {
+        List<Header> all = new ArrayList<>(headers);
+        all.add(Header.NO_FORWARDING);
+        return new PlannedRequest(method, path, all, body);
+    }
+
+    public boolean forbidsForwarding() {
+        return headers.contains(Header.NO_FORWARDING);
     }
 }

@@ -181,6 +181,18 @@ public record ClusterSnapshot(
         return raft.known().flatMap(r -> nodes.known().map(r::unlisted)).orElse(List.of());
     }
 
+    /// Returns true if a node runs nothing: it is sealed, or the active node no longer hears from it.
+    public boolean absent(Node node) {
+        return node.seal().closed() || (node.absent() && listsStandbys());
+    }
+
+    /// Returns false if it means nothing that a node is missing from the cluster's list. A node that has just become active lists
+    /// only itself.
+    public boolean listsStandbys() {
+        return nodes instanceof Part.Known<List<Node>>(var all, _)
+                && all.stream().anyMatch(n -> n.lastEcho() != null);
+    }
+
     /// Returns the addresses at which the nodes reach each other. No route or load balancer changes them. Empty if they are unknown.
     public Set<String> nodeAddresses() {
         Set<String> addresses = new TreeSet<>();

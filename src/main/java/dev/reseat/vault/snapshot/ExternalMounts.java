@@ -45,7 +45,8 @@ public record ExternalMounts(
     ///
     /// @param asked the address in its rows; null if it wasn't asked
     /// @param unread why rows of it are missing, as a clause; empty if its lists were read
-    public record Host(String name, @Nullable NodeAddress asked, String unread) {}
+    /// @param answers false if it gives this token no answer of its own
+    public record Host(String name, @Nullable NodeAddress asked, String unread, boolean answers) {}
 
     /// One mount at one node.
     ///

@@ -3,6 +3,7 @@ package dev.reseat.vault.snapshot;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.MountReading;
+import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.PluginBuild;
@@ -87,6 +88,16 @@ public record FailedReload(
             return alone
                     ? snapshot.nodes().known().flatMap(n -> n.stream().filter(this::is).findFirst())
                     : snapshot.active();
+        }
+
+        /// Returns true if the storage names no member that could be the node. The list of nodes alone drops a node that is only away.
+        public boolean removedFrom(ClusterSnapshot snapshot) {
+            return alone
+                    && !name.equals(asked.value())
+                    && snapshot.nodes() instanceof Part.Known<?>
+                    && snapshot.raft() instanceof Part.Known<?>
+                    && snapshot.unlisted().isEmpty()
+                    && in(snapshot).isEmpty();
         }
     }
 

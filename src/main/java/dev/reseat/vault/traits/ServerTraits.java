@@ -166,6 +166,12 @@ public record ServerTraits(
         return standbys == Standbys.ANSWER_FOR_THEMSELVES && !hazards.localSpreads();
     }
 
+    /// Returns true if a standby crashes at a write to a mount that is down there (OpenBao from 2.7.2). A global reload of a bad
+    /// plugin can then stop the cluster, so these servers are reloaded node by node, the active one first.
+    public boolean standbysCanCrash() {
+        return offersNodeByNode() && globalScope == GlobalScope.EVERY_NODE;
+    }
+
     /// Returns a copy for a server whose standbys behave differently than its version suggests, for example with
     /// `disable_standby_reads`.
     public ServerTraits withStandbys(Standbys seen) {

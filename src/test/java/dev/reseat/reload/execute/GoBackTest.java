@@ -227,13 +227,14 @@ class GoBackTest {
                         new NextStep(
                                 NextStep.Kind.GO_BACK,
                                 List.of(new MountPath("docs-0/"), new MountPath("docs-1/")),
-                                ReloadScope.GLOBAL,
-                                List.of(),
+                                ReloadScope.LOCAL,
+                                plan.nodes(),
                                 "v1.0.0",
                                 false,
                                 ReloadChoice.Pinning.KEEP,
                                 false,
-                                plan.mounts())),
+                                plan.mounts(),
+                                true)),
                 after(run, upgraded(BAO_2_7, NEW, BOTH)));
         assertEquals(List.of(), after(run, upgraded(BAO_2_7, NEW, BOTH.subList(1, 2))));
         assertEquals(

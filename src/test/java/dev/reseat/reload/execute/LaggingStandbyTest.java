@@ -273,10 +273,28 @@ class LaggingStandbyTest {
                         Example.snapshot(BAO_2_7, List.of(docs), Plans.ROWS),
                         Plans.moving(choice, NEW.version()));
         ScriptedCluster cluster = lagging(plan, NEVER);
+        cluster.reads((_, _, _) ->
+                new MountReading.Own(
+                        cluster.sends().size() > 1 ? NEW : OLD,
+                        (cluster.sends().isEmpty() ? OLD : NEW).version(),
+                        ""));
 
         ReloadRun run = stage.run(cluster, plan);
 
-        assertEquals(1, cluster.sends().size(), "only the version was set");
+        assertEquals(2, cluster.sends().size(), "the version, and the active node");
+        assertTrue(
+                run.stopped().orElseThrow().why().contains("bao-1 lags behind"),
+                run.stopped()::toString);
+    }
+
+    @Test
+    void aStandbyIsNotReloadedBeforeItHasWhatTheActiveNodeHasMigrated() throws Exception {
+        ReloadPlan plan = Plans.nodeByNode(BAO_2_7, 1);
+        ScriptedCluster cluster = stage.cluster(plan).raft(node -> position(node, NEVER));
+
+        ReloadRun run = stage.run(cluster, plan);
+
+        assertEquals(1, cluster.sends().size());
         assertTrue(
                 run.stopped().orElseThrow().why().contains("bao-1 lags behind"),
                 run.stopped()::toString);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Reloads at `bao-1`, `bao-2` and the active `bao-0`, one after the other.
+/// Reloads at the active `bao-0`, then `bao-1` and `bao-2`, one after the other.
 class NodeByNodeRunTest {
     private final SimulatedRun stage = new SimulatedRun();
     private final ReloadPlan plan = Plans.nodeByNode(BAO_2_7, 2);
@@ -79,7 +79,7 @@ class NodeByNodeRunTest {
 
         assertEquals("VERIFIED: 2 mounts now run v2.0.0 on 3 nodes. ", verdict(run));
         assertEquals(
-                List.of("bao-1", "bao-1", "bao-2", "bao-2", "bao-0", "bao-0"),
+                List.of("bao-0", "bao-1", "bao-2", "bao-0", "bao-1", "bao-2"),
                 cluster.calls().stream()
                         .filter(c -> c.startsWith("reload "))
                         .map(c -> c.substring("reload ".length()))
@@ -90,21 +90,32 @@ class NodeByNodeRunTest {
     /// The plan has the build of the active node, because the standby's list was unread. Every new plan would have that too.
     @Test
     void aStandbyWhoseMountsRunNothingIsRepairedWhateverThePlanAssumed() throws Exception {
+        ReloadPlan repair =
+                Plans.atNodes(
+                        Example.snapshot(
+                                BAO_2_7,
+                                List.of(
+                                        Example.mount(
+                                                "docs/", "docs", Plans.NEW.version(), Plans.OLD)),
+                                Plans.ROWS),
+                        Example.threeNodes().subList(1, 2));
         ScriptedCluster cluster =
-                whereTheFirstStandbyRuns(new PluginBuild("", ""))
-                        .probes((node, _, since) ->
-                                node.equals("bao-1") && since == null ? DOWN : SERVES);
+                stage.cluster(repair)
+                        .reads((_, _, since) ->
+                                ScriptedCluster.own(
+                                        since == null ? new PluginBuild("", "") : Plans.NEW))
+                        .probes((_, _, since) -> since == null ? DOWN : SERVES);
 
-        ReloadRun run = stage.run(cluster, plan);
+        ReloadRun run = stage.run(cluster, repair);
 
-        assertEquals("VERIFIED: 2 mounts now run v2.0.0 on 3 nodes. ", verdict(run));
+        assertEquals(Verdict.Word.VERIFIED, run.verdict().orElseThrow().word(), verdict(run));
     }
 
     @Test
     void aStandbyThatSomebodyElseHasReloadedSinceThePlanIsNotVerified() throws Exception {
         ReloadRun run = stage.run(whereTheFirstStandbyRuns(Plans.NEW), plan);
 
-        assertEquals(2, run.cells().countsOf(0).unverified(), verdict(run));
+        assertEquals(2, run.cells().countsOf(1).unverified(), verdict(run));
     }
 
     /// The nodes after the one that fails are spared.
@@ -112,9 +123,9 @@ class NodeByNodeRunTest {
     @CsvSource(
             delimiter = ';',
             value = {
-                "bao-1; Not reached: bao-2, bao-0.; CONTINUE [docs-0/, docs-1/] on bao-2, bao-0",
-                "bao-2; Not reached: bao-0.; CONTINUE [docs-0/, docs-1/] on bao-0",
-                "bao-0; ''; "
+                "bao-0; docs-1/ not reloaded on bao-1, bao-2.; CONTINUE [docs-1/] on bao-0, bao-1, bao-2",
+                "bao-1; docs-1/ not reloaded on bao-2.; CONTINUE [docs-1/] on bao-0, bao-1, bao-2",
+                "bao-2; ''; "
             })
     void aFailureSparesTheNodesAfterIt(String bad, String beside, @Nullable String rest)
             throws Exception {
@@ -142,15 +153,12 @@ class NodeByNodeRunTest {
                         plan);
 
         assertEquals(
-                "FAILED: docs-0/ is down on bao-1. 1 mount not reloaded on bao-1."
-                        + " Not reached: bao-2, bao-0."
-                        + "",
+                "PARTIAL: docs-0/ is down on bao-1. 1 mount not reloaded. docs-0/ not reloaded on bao-2.",
                 verdict(run).replace(" " + PendingVersions.of(run).sentences(), ""));
         assertEquals(
                 List.of(
                         "HEAL [docs-0/] on bao-1",
-                        "CONTINUE [docs-1/] on bao-1",
-                        "CONTINUE [docs-0/, docs-1/] on bao-2, bao-0"),
+                        "CONTINUE [docs-0/, docs-1/] on bao-0, bao-1, bao-2"),
                 next(run));
     }
 
@@ -165,17 +173,22 @@ class NodeByNodeRunTest {
         ReloadRun run = stage.run(cluster, plan);
 
         assertEquals(1, cluster.sends().size());
-        assertTrue(verdict(run).contains("Not reached: bao-2, bao-0."), verdict(run));
+        assertTrue(verdict(run).contains("not reloaded on bao-1, bao-2."), verdict(run));
     }
 
     /// A standby forwards everything while its core restarts, also the reload.
     @Test
     void aNodeThatWouldPassTheReloadOnToTheActiveOneGetsNone() throws Exception {
         ScriptedCluster cluster =
-                stage.cluster(plan).reads((_, _, _) -> new MountReading.Forwarded());
+                stage.cluster(plan)
+                        .reads((node, _, since) ->
+                                node.equals("bao-1")
+                                        ? new MountReading.Forwarded()
+                                        : ScriptedCluster.own(
+                                                since == null ? Plans.OLD : Plans.NEW));
         ReloadRun run = stage.run(cluster, plan);
 
-        assertEquals(List.of(), cluster.sends());
+        assertEquals(1, cluster.sends().size());
         assertEquals(
                 "The cluster changed after this plan was made: docs-0/ isn’t served by bao-1 itself."
                         + " Review the new plan and try again.",

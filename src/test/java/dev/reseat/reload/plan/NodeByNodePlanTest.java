@@ -43,15 +43,21 @@ class NodeByNodePlanTest {
     }
 
     @Test
-    void standbysComeFirstAndEachNodeBeginsWithOneMount() {
+    void eachBatchReachesTheActiveNodeAndThenAllOthers() {
         ReloadPlan plan = Plans.nodeByNode(BAO_2_7, 3);
 
         assertEquals(
                 List.of(
-                        "bao-1 [0]", "bao-1 [1, 2]",
-                        "bao-2 [0]", "bao-2 [1, 2]",
-                        "bao-0 [0]", "bao-0 [1, 2]"),
+                        "bao-0 [0]",
+                        "bao-1 [0]",
+                        "bao-2 [0]",
+                        "bao-0 [1, 2]",
+                        "bao-1 [1, 2]",
+                        "bao-2 [1, 2]"),
                 steps(plan));
+        assertEquals(
+                List.of(false, true, true, false, true, true),
+                plan.steps().stream().map(s -> s.wire().forbidsForwarding()).toList());
         assertTrue(plan.steps().stream().noneMatch(s -> s.wire().body().contains("scope")));
         assertTrue(plan.sendable());
     }
@@ -63,6 +69,7 @@ class NodeByNodePlanTest {
 
             assertEquals(List.of("bao-0 [0]", "bao-1 [0]", "bao-2 [0]"), steps(plan));
             assertTrue(has(plan, Check.Code.STANDBY_RELOADS_ACTIVE, ""));
+            assertTrue(plan.steps().stream().noneMatch(s -> s.wire().forbidsForwarding()));
         }
     }
 
@@ -98,7 +105,7 @@ class NodeByNodePlanTest {
                 sameVersion(
                         BAO_2_7, List.of(Example.threeNodes().get(0), Example.threeNodes().get(2)));
 
-        assertEquals(List.of("bao-2 [0]", "bao-0 [0]"), steps(plan));
+        assertEquals(List.of("bao-0 [0]", "bao-2 [0]"), steps(plan));
         assertTrue(has(plan, Check.Code.OTHER_NODES_KEEP, "bao-1"));
     }
 }

@@ -148,7 +148,9 @@ class PlanChecksTest {
 
         List<Check> checks = CheckedPlans.global(gone).checks();
 
-        assertEquals(Code.NO_WAY_BACK, checks.getFirst().code());
+        assertEquals(
+                List.of(Code.CLUSTER_MAY_STOP, Code.NO_WAY_BACK),
+                checks.stream().map(Check::code).limit(2).toList());
         assertEquals(
                 checks.stream().map(Check::level).sorted(Comparator.reverseOrder()).toList(),
                 checks.stream().map(Check::level).toList());

@@ -83,6 +83,7 @@ class RecommendationTest {
     private static String words(Recommendation action) {
         return switch (action) {
             case Recommendation.Nothing _ -> "nothing";
+            case Recommendation.Later _ -> "the later run";
             case Recommendation.Check _ -> "check again";
             case Recommendation.Plan p ->
                     p.step().kind() + " on " + ((NextStep) p.step()).nodes().size();

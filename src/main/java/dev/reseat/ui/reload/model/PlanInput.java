@@ -7,6 +7,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.session.ChoiceBuilder;
+import dev.reseat.session.Scope;
 import dev.reseat.session.Session;
 import dev.reseat.session.VersionOptions;
 import dev.reseat.vault.address.NodeAddress;
@@ -19,12 +20,14 @@ import java.util.Set;
 /// The user's selection and options. Planning sorts and searches thousands of mounts, so it runs in the background.
 ///
 /// @param byPlugin true to reload the whole plugin if exactly its mounts are selected
+/// @param scope empty for the usual one
+/// @param nodes those that the user has named
 /// @param change of the catalog, of connections or of the active node, instead of a reload
 /// @param earlier as in [ReloadChoice]
 record PlanInput(
         Set<MountPath> mounts,
         boolean byPlugin,
-        ReloadScope scope,
+        Optional<Scope> scope,
         Pace pace,
         List<NodeAddress> nodes,
         VersionOptions.Wanted version,
@@ -51,14 +54,15 @@ record PlanInput(
                 byPlugin && whole.isPresent() && to.equals(VersionOptions.Wanted.AS_SET)
                         ? whole.get()
                         : new ReloadTarget.OfMounts(mounts.stream().sorted().toList());
+        Scope used = scope.orElseGet(() -> Scope.usual(now, target, to.version(), nodes));
         ReloadChoice choice =
                 change.isPresent()
                         ? new ReloadChoice(change.get(), ReloadScope.LOCAL, pace)
                         : new ReloadChoice(
                                 target,
-                                scope,
+                                used.field(),
                                 pace,
-                                nodes,
+                                used.nodes(nodes, now.snapshot()),
                                 to.version(),
                                 to.byBatch(),
                                 to.pinning(),

@@ -34,8 +34,11 @@ public final class PlanOptions {
     /// By the values of [#scopeProperty()].
     public static final List<Scope> SCOPES = List.of(Scope.values());
 
+    /// The value of [#scopeProperty()] until the user chooses a scope.
+    private static final int USUAL_SCOPE = -1;
+
     private final IntegerProperty target = new SimpleIntegerProperty(BY_MOUNTS);
-    private final IntegerProperty scope = new SimpleIntegerProperty(SCOPES.indexOf(Scope.GLOBAL));
+    private final IntegerProperty scope = new SimpleIntegerProperty(USUAL_SCOPE);
     private final ObjectProperty<Pace> pace = new SimpleObjectProperty<>(ChoiceBuilder.USUAL_PACE);
     private final ObjectProperty<List<NodeAddress>> nodes = new SimpleObjectProperty<>(List.of());
 
@@ -69,14 +72,16 @@ public final class PlanOptions {
     /// @param snapshot decides which scopes there are
     PlanInput wanted(Set<MountPath> mounts, ClusterSnapshot snapshot) {
         check(snapshot);
-        Scope asked = SCOPES.get(scope.get());
-        Scope used = asked.offeredBy(snapshot.traits()) ? asked : Scope.THIS_NODE;
+        Optional<Scope> chosen =
+                scope.get() == USUAL_SCOPE
+                        ? Optional.empty()
+                        : Optional.of(SCOPES.get(scope.get()));
         return new PlanInput(
                 mounts,
                 target.get() == BY_PLUGIN,
-                used.field(),
+                chosen.filter(s -> s.offeredBy(snapshot.traits())),
                 pace.get(),
-                used.nodes(nodes.get(), snapshot),
+                nodes.get(),
                 version.get(),
                 change,
                 earlier);
@@ -105,7 +110,7 @@ public final class PlanOptions {
         change = Optional.empty();
         version.set(VersionOptions.Wanted.AS_SET);
         nodes.set(List.of());
-        scope.set(SCOPES.indexOf(Scope.GLOBAL));
+        scope.set(USUAL_SCOPE);
     }
 
     private void restorePace() {
@@ -232,7 +237,7 @@ public final class PlanOptions {
         return target;
     }
 
-    /// Ignored if the server offers no cluster-wide reload.
+    /// Ignored if the server doesn't offer it.
     public IntegerProperty scopeProperty() {
         return scope;
     }

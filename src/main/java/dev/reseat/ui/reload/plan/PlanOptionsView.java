@@ -1,5 +1,6 @@
 package dev.reseat.ui.reload.plan;
 
+import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadPlan;
@@ -178,6 +179,11 @@ final class PlanOptionsView extends VBox {
             Optional<String> objection = model.objection(each);
             scope.enable(PlanOptions.SCOPES.indexOf(each), objection.isEmpty());
             objection.ifPresent(reasons::add);
+        }
+        if (reasons.isEmpty()) {
+            plan.checks().stream()
+                    .filter(c -> c.code() == Check.Code.NOT_NODE_BY_NODE)
+                    .forEach(c -> reasons.add(c.text()));
         }
         scope.select(PlanOptions.SCOPES.indexOf(Scope.of(plan.choice())));
         PanelWidgets.shorten(scopeNote, String.join(" ", reasons), model.names());

@@ -167,7 +167,7 @@ public final class PlanSummary {
     /// Returns true if the confirmation should say [#how], because the rows alone would mislead.
     static boolean unusual(ReloadPlan plan) {
         return pins(plan)
-                || plan.choice().nodeByNode()
+                || (plan.choice().nodeByNode() && plan.atChosenNodes())
                 || plan.choice().pace() != Pace.CAREFUL
                 || !(plan.choice().target() instanceof ReloadTarget.OfMounts);
     }
@@ -209,7 +209,7 @@ public final class PlanSummary {
         Step.Reload first = all.getFirst();
         List<Step.Reload> reloads =
                 all.stream().filter(r -> r.asked().equals(first.asked())).toList();
-        int nodes = plan.choice().nodeByNode() ? 1 : asked(plan).size();
+        int nodes = plan.choice().nodeByNode() && plan.atChosenNodes() ? 1 : asked(plan).size();
         int mounts = plan.mounts().size();
         if (first.role() == Step.Role.BY_NAME) {
             return Messages.text("reload.how.byName");

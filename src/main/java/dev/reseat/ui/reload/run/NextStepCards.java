@@ -165,7 +165,7 @@ final class NextStepCards {
             case NextConnectionMove move ->
                     "run-connections-" + (move.kind() == Kind.GO_BACK ? "back-" + nth : kind);
             case NextStep step when reopens(step) -> "run-connections-reload";
-            case NextStep step when step.nodes().isEmpty() ->
+            case NextStep step when step.namedNodes().isEmpty() ->
                     "reload-next-" + kind + (nth > 0 ? "-" + nth : "");
             case NextStep step -> "reload-next-" + kind + "-" + step.nodes().getFirst().name();
         };
@@ -203,7 +203,7 @@ final class NextStepCards {
     private String where(NextStep step) {
         String mounts = Plurals.of(step.mounts().size(), "mount");
         String paths = step.mounts().size() == 1 ? step.mounts().getFirst().value() : mounts;
-        if (step.nodes().isEmpty()) {
+        if (step.namedNodes().isEmpty()) {
             return paths;
         }
         List<String> nodes = step.nodes().stream().map(PlannedNode::name).toList();

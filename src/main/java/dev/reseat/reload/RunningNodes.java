@@ -1,0 +1,69 @@
+package dev.reseat.reload;
+
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.traits.ServerVersion;
+import dev.reseat.vault.traits.TraitsTable;
+import java.util.List;
+import java.util.Optional;
+
+/// The nodes that a reload of the whole cluster has to reach, and the decision to take them one after the other. Pure.
+public record RunningNodes(ClusterSnapshot snapshot) {
+    public static final String LIMITED_TOKEN = "standbys don’t answer a token with limited uses";
+
+    /// Lists the nodes that aren't known to be sealed or stopped, also those that Reseat can't reach.
+    public List<Node> all() {
+        return snapshot.nodes().known().orElse(List.of()).stream()
+                .filter(n -> !snapshot.absent(n))
+                .toList();
+    }
+
+    /// Returns true if no other node can be running.
+    public boolean complete() {
+        return snapshot.nodes() instanceof Part.Known<?>
+                && (snapshot.unlisted().isEmpty() || snapshot.listsStandbys());
+    }
+
+    /// Returns true if external plugins are reloaded node by node unless the user names a scope.
+    public boolean takeTurns() {
+        return snapshot.traits().standbysCanCrash() && obstacle().isEmpty();
+    }
+
+    /// Says why they can't all be reloaded one after the other, as a clause. Empty if they can.
+    public Optional<String> obstacle() {
+        if (snapshot.nodes() instanceof Part.Partial<?> partial) {
+            return Optional.of(
+                    "the list of nodes is incomplete (%s)".formatted(partial.why().brief()));
+        }
+        if (!complete()) {
+            return Optional.of("the list of nodes is incomplete");
+        }
+        List<Node> nodes = all();
+        if (nodes.size() < 2) {
+            return Optional.of("no second node runs");
+        }
+        if (snapshot.token().known().filter(t -> t.usesLeft() > 0).isPresent()) {
+            return Optional.of(LIMITED_TOKEN);
+        }
+        return nodes.stream().flatMap(n -> obstacle(n, nodes).stream()).findFirst();
+    }
+
+    private Optional<String> obstacle(Node node, List<Node> all) {
+        boolean shared = all.stream().filter(n -> n.asked().equals(node.asked())).count() > 1;
+        if (node.failure().isPresent() || node.way() != Node.Way.OWN || shared) {
+            return Optional.of(
+                    "Reseat doesn’t reach %s at an address of its own".formatted(node.name()));
+        }
+        if (!TraitsTable.of(snapshot.traits().product(), ServerVersion.of(node.version()))
+                .standbysCanCrash()) {
+            return Optional.of("%s runs %s".formatted(node.name(), node.version()));
+        }
+        return snapshot.external().hosts().stream()
+                .filter(host -> node.asked().equals(host.asked()) && !host.answers())
+                .findFirst()
+                .map(host ->
+                        "%s gives your token no answer of its own (%s)"
+                                .formatted(node.name(), host.unread()));
+    }
+}

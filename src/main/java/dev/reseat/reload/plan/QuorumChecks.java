@@ -1,0 +1,86 @@
+package dev.reseat.reload.plan;
+
+import dev.reseat.reload.Check.Code;
+import dev.reseat.reload.FailoverCandidates;
+import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.RiskKind;
+import dev.reseat.reload.RunningNodes;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.snapshot.Raft;
+import java.util.List;
+
+/// Checks what a bad plugin can do to a cluster whose standbys can crash.
+record QuorumChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
+    void add() {
+        if (!plan.traits().standbysCanCrash()) {
+            return;
+        }
+        RunningNodes running = new RunningNodes(snapshot);
+        if (plan.choice().nodeByNode()
+                && running.complete()
+                && running.all().stream().allMatch(this::planned)) {
+            found.pass(
+                    Code.RELOADS_ALL_NODES,
+                    "Each node gets its own request, the active one first. The first failure stops the rest.");
+        }
+        boolean standbys =
+                plan.nodes().stream().anyMatch(n -> n.role() != NodeRole.ACTIVE)
+                        || !plan.origin().unlisted().isEmpty();
+        if (plan.mounts().stream().noneMatch(PlannedMount::external)) {
+            return;
+        }
+        if (plan.everywhere() && !new FailoverCandidates(snapshot).alone()) {
+            running.obstacle()
+                    .ifPresent(why ->
+                            found.note(
+                                    Code.NOT_NODE_BY_NODE,
+                                    "Node by node is safer, but %s.".formatted(why)));
+        }
+        if (standbys && plan.everywhere()) {
+            mayStop(
+                    "The whole cluster can stop: if the plugin fails on the standbys, one write to its mount crashes them all.");
+        } else if (standbys
+                && new NodeBuilds(snapshot).changedBy(plan.mounts(), plan.nodes())
+                && needsEachVoter(running.all())) {
+            mayStop(
+                    "The whole cluster can stop: it has no voter to spare, and a standby on which the plugin fails can crash.");
+        }
+    }
+
+    private boolean planned(Node node) {
+        return plan.nodes().stream().anyMatch(n -> n.is(node));
+    }
+
+    private void mayStop(String text) {
+        found.warn(RiskKind.CLUSTER_STOPS, Code.CLUSTER_MAY_STOP, text);
+    }
+
+    /// Returns true if the quorum ends with one more standby. If raft can't be read, each listed node counts as a voter.
+    private boolean needsEachVoter(List<Node> running) {
+        if (snapshot.raft() instanceof Part.Unreadable<Raft>(var why)
+                && (why instanceof VaultFailure.NotOffered
+                        || why instanceof VaultFailure.NotFound)) {
+            return false;
+        }
+        long voters =
+                snapshot.raft()
+                        .known()
+                        .map(raft -> raft.servers().stream().filter(Raft.Server::voter).count())
+                        .orElse((long) snapshot.nodes().known().orElse(running).size());
+        long voting = running.stream().filter(this::votes).count();
+        return voting > 1 && voting - 1 <= voters / 2;
+    }
+
+    private boolean votes(Node node) {
+        return snapshot.raft()
+                .known()
+                .flatMap(raft -> raft.server(node))
+                .map(Raft.Server::voter)
+                .orElse(true);
+    }
+}

@@ -1,0 +1,31 @@
+package dev.reseat.session;
+
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.text.Plurals;
+import java.util.List;
+
+/// Says how to bring back standbys that have crashed. Tried on three nodes of OpenBao 2.7.2. Pure.
+final class OutageCure {
+    private OutageCure() {}
+
+    /// Returns the steps outside Reseat, in their order.
+    static List<ManualStep> of(ReloadEvent.Outage outage) {
+        String nodes =
+                outage.stopped().isEmpty()
+                        ? "each node that has stopped"
+                        : Plurals.some(outage.stopped());
+        String cause =
+                "Look for a panic in the server log of %s: a standby crashes at a write to a mount that is down there. Fix what keeps the plugin from starting."
+                        .formatted(nodes);
+        String otherwise =
+                outage.leaderless()
+                        ? " If you can’t, stop the clients that write to that mount, and go back once a node is active."
+                        : " If you can’t, stop the clients that write to that mount, or go back first.";
+        return List.of(
+                new ManualStep(ManualStep.Kind.REMOVE_CAUSE, cause + otherwise),
+                new ManualStep(
+                        ManualStep.Kind.RESTART_SERVER,
+                        "Start and unseal %s. A node that catches up may crash once more: start it again."
+                                .formatted(nodes)));
+    }
+}

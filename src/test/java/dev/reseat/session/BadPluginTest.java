@@ -1,0 +1,330 @@
+package dev.reseat.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.FakeClock;
+import dev.reseat.fakes.LivingCluster;
+import dev.reseat.fakes.LivingCluster.Program;
+import dev.reseat.fakes.MemoryTemporaryMounts;
+import dev.reseat.fakes.Plans;
+import dev.reseat.history.SqliteJournal;
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.SecretValues;
+import dev.reseat.reload.Step;
+import dev.reseat.reload.Stop;
+import dev.reseat.reload.Verdict;
+import dev.reseat.reload.advice.NextStep.Kind;
+import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.PluginErrorGuide;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.signin.Environment;
+import dev.reseat.vault.snapshot.Assessment;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A move of three mounts in the usual scope of OpenBao 2.7.2, and what follows. Each session is a new command. The first requests set
+/// the canary, and reload it on `bao-0`, `bao-1` and `bao-2`.
+class BadPluginTest {
+    private static final int AT_FIRST_STANDBY = 3;
+    private static final ReloadTarget ALL =
+            new ReloadTarget.OfMounts(
+                    Stream.of("docs-0/", "docs-1/", "docs-2/").map(MountPath::new).toList());
+
+    private final FakeClock clock = new FakeClock();
+    private final LivingCluster cluster =
+            new LivingCluster(Example.BAO_2_7, 3, clock).listingEachNode();
+    private SqliteJournal journal;
+
+    @BeforeEach
+    void open(@TempDir Path folder) throws JournalException {
+        journal = SqliteJournal.open(folder.resolve("journal.db"), clock::now);
+    }
+
+    @AfterEach
+    void close() {
+        journal.close();
+    }
+
+    private Session session() {
+        clock.pause(Duration.ofSeconds(1));
+        Connection on =
+                Example.connection(
+                        cluster, "prod", Environment.STAGING, Plans.CONNECTION.address());
+        Runs runs =
+                new JournaledRuns(() -> journal, clock, Runnable::run, new MemoryTemporaryMounts());
+        return Session.open(on, runs, clock::now, (_, _) -> Optional.empty());
+    }
+
+    private ReloadChoice usual(@Nullable String version) {
+        Assessment now = session().read();
+        Scope scope = Scope.usual(now, ALL, version, List.of());
+        return new ReloadChoice(
+                ALL,
+                scope.field(),
+                Pace.CAREFUL,
+                scope.nodes(List.of(), now.snapshot()),
+                version,
+                version != null,
+                ReloadChoice.Pinning.KEEP);
+    }
+
+    private ReloadRun move() {
+        return run(usual(Plans.NEW.version()));
+    }
+
+    private ReloadRun run(ReloadChoice choice) {
+        Session session = session();
+        StartResult started =
+                session.apply(
+                        Approval.of(session.plan(choice)), SecretValues.NONE, _ -> {}, () -> true);
+        return assertInstanceOf(StartResult.Begun.class, started, started::toString)
+                .progress()
+                .run();
+    }
+
+    private NextSteps next(ReloadRun run) {
+        Session session = session();
+        return CheckedRun.of(session, run, true).next(session);
+    }
+
+    private ReloadChoice step(ReloadRun run, Kind kind) {
+        List<ReloadChoice> all = CheckedRun.of(session(), run, false).choices(kind, Pace.CAREFUL);
+        assertEquals(1, all.size(), all::toString);
+        return all.getFirst();
+    }
+
+    private ReloadRun follow(ReloadRun run, Kind expected) {
+        NextSteps next = next(run);
+        NextSteps.Offer best = next.recommended().orElseThrow(() -> new AssertionError(next));
+        assertEquals(expected, best.kind());
+        return run(ChoiceBuilder.of(best.step(), Pace.CAREFUL));
+    }
+
+    private static String sentence(ReloadRun run) {
+        return run.verdict().orElseThrow().sentence();
+    }
+
+    private static List<String> order(ReloadPlan plan) {
+        return plan.nodes().stream().map(PlannedNode::name).toList();
+    }
+
+    private ReloadRun crashOfFirstStandby() {
+        cluster.with(Program.MISSING, "bao-1", "bao-2")
+                .after(AT_FIRST_STANDBY, () -> cluster.stop("bao-1"));
+        return move();
+    }
+
+    @Test
+    void afterTheRepairOneContinueFinishesAllNodesWithTheUnfinishedMountFirst() {
+        cluster.with(Program.MISSING, "bao-1");
+        ReloadRun failed = move();
+        assertEquals("docs-0/ is down on bao-1.", sentence(failed));
+        assertEquals(AT_FIRST_STANDBY, cluster.requests().size());
+
+        cluster.with(Program.WORKS, "bao-1");
+        ReloadRun rest = follow(follow(failed, Kind.HEAL), Kind.CONTINUE);
+
+        assertEquals("docs-0/", rest.plan().mounts().getFirst().path().value());
+        assertEquals("3 mounts now run v2.0.0 on 3 nodes.", sentence(rest));
+        assertEquals(new Recommendation.Nothing(), next(rest).best());
+    }
+
+    @Test
+    void aFailureAtTheActiveNodeLeadsBackNodeByNode() {
+        cluster.with(Program.MISSING, "bao-0");
+
+        ReloadRun back = follow(move(), Kind.GO_BACK);
+
+        assertTrue(back.plan().walksAllNodes());
+        assertEquals("1 mount now runs v1.0.0 on 3 nodes.", sentence(back));
+    }
+
+    @Test
+    void theWayBackSetsAllVersionsFirst() {
+        ReloadPlan back = session().plan(step(move(), Kind.GO_BACK));
+
+        assertEquals(3, back.steps().stream().takeWhile(Step.SetVersion.class::isInstance).count());
+    }
+
+    @Test
+    void theStandbyThatFailedGoesFirstAlsoAsANoteAndAfterGoingBack() {
+        List<String> failedFirst = List.of("bao-0", "bao-2", "bao-1");
+        cluster.with(Program.MISSING, "bao-2");
+        ReloadRun failed = move();
+        clock.pause(Duration.ofDays(2));
+        assertEquals(List.of(), session().read().failures().standing());
+        assertEquals(failedFirst, order(session().plan(step(failed, Kind.CONTINUE))));
+
+        assertEquals(failedFirst, order(run(step(failed, Kind.GO_BACK)).plan()));
+
+        assertEquals(failedFirst, order(session().plan(usual(Plans.NEW.version()))));
+    }
+
+    @Test
+    void aCrashIsSaidFirstAndOnlyTheWayBackIsOffered() {
+        ReloadRun failed = crashOfFirstStandby();
+
+        NextSteps next = next(failed);
+
+        assertTrue(sentence(failed).startsWith("bao-1 has crashed or stopped. "), sentence(failed));
+        assertEquals(new Recommendation.Check(), next.best());
+        assertEquals(ManualStep.Kind.RESTART_SERVER, next.beforeCheck().getLast().kind());
+        assertEquals(
+                List.of(Kind.GO_BACK), next.offers().stream().map(NextSteps.Offer::kind).toList());
+    }
+
+    @Test
+    void noPlanTakesTheBuildPastACrashedStandby() {
+        ReloadRun failed = crashOfFirstStandby();
+
+        assertTrue(session().plan(step(failed, Kind.CONTINUE)).fails());
+        assertTrue(session().plan(cluster.move().choice()).fails(), "global");
+        assertTrue(run(step(failed, Kind.GO_BACK)).verdict().orElseThrow().good());
+        assertTrue(session().plan(usual(Plans.NEW.version())).fails(), "the same move again");
+    }
+
+    @Test
+    void aCrashThatSwallowsTheAnswerIsRememberedToo() {
+        cluster.lose(AT_FIRST_STANDBY);
+
+        assertTrue(session().plan(step(crashOfFirstStandby(), Kind.CONTINUE)).fails());
+    }
+
+    @Test
+    void aCrashAfterTheVerdictIsFoundBeforeTheAdvice() {
+        cluster.with(Program.MISSING, "bao-1");
+        ReloadRun failed = move();
+        cluster.stop("bao-1");
+
+        assertEquals(ManualStep.Kind.RESTART_SERVER, next(failed).beforeCheck().getLast().kind());
+    }
+
+    @Test
+    void theAdviceGoesOnOnceTheCrashedStandbyIsBack() {
+        ReloadRun failed = crashOfFirstStandby();
+        cluster.with(Program.WORKS, "bao-1", "bao-2").bringBack("bao-1");
+
+        ReloadRun checked = CheckedRun.of(session(), failed, false).run();
+        ReloadRun rest = follow(follow(checked, Kind.RETRY), Kind.CONTINUE);
+
+        assertEquals(Optional.empty(), checked.outage());
+        assertEquals("2 mounts now run v2.0.0 on 3 nodes.", sentence(rest));
+    }
+
+    @Test
+    void aNodeThatOnlyReseatHasLostHasNotCrashed() {
+        cluster.after(AT_FIRST_STANDBY, () -> cluster.hide("bao-1"));
+
+        ReloadRun run = move();
+
+        assertEquals(Optional.empty(), run.outage());
+        assertFalse(
+                session().plan(step(run, Kind.CONTINUE)).sendable(), "it may not be left behind");
+    }
+
+    @Test
+    void withoutAQuorumNoStepIsOffered() {
+        cluster.with(Program.MISSING, "bao-1", "bao-2")
+                .after(
+                        2,
+                        () -> {
+                            cluster.stop("bao-1");
+                            cluster.stop("bao-2");
+                            cluster.loseQuorum();
+                        });
+
+        ReloadRun global = run(cluster.move().choice());
+
+        assertTrue(
+                sentence(global).startsWith("The cluster has lost its quorum: bao-1, bao-2 have"),
+                sentence(global));
+        assertEquals(List.of(), next(global).offers());
+        assertEquals(ManualStep.Kind.RESTART_SERVER, next(global).beforeCheck().getLast().kind());
+    }
+
+    @Test
+    void aRedirectIsAFailureIfTheMountIsDownThere() {
+        cluster.with(Program.MISSING, "bao-1").redirect(AT_FIRST_STANDBY);
+
+        assertEquals("docs-0/ is down on bao-1.", sentence(move()));
+        assertEquals(
+                PluginErrorGuide.REDIRECTED + ".",
+                session().read().failures().standing().getFirst().words());
+    }
+
+    @Test
+    void anyOtherRedirectOnlyStopsTheRun() {
+        cluster.refuse(AT_FIRST_STANDBY, LivingCluster.REDIRECT);
+
+        ReloadRun stopped = move();
+
+        assertEquals(Verdict.Detail.UNFINISHED, stopped.verdict().orElseThrow().detail());
+        assertEquals(AT_FIRST_STANDBY, cluster.requests().size());
+        assertEquals(List.of(), session().read().failures().open().toList());
+    }
+
+    @Test
+    void aNodeThatReturnsDuringTheRunIsNotLeftOutUnsaid() {
+        cluster.stop("bao-2");
+        cluster.after(2, () -> cluster.bringBack("bao-2"));
+
+        assertEquals(Stop.Code.NODES_CHANGED, move().stopped().orElseThrow().code());
+    }
+
+    @Test
+    void aPlainReloadOfAllNodesEndsTheWarningAboutWhatWasLeftSet() throws JournalException {
+        cluster.with(Program.MISSING, "bao-0");
+        move();
+        cluster.with(Program.WORKS, "bao-0");
+        run(usual(null));
+        cluster.tune("docs-1/", Plans.NEW.version());
+
+        Session job = session();
+
+        assertEquals(List.of(new MountPath("docs-1/")), job.chooseDue());
+        assertEquals(List.of(), job.historyChecks(job.plan(usual(null))));
+    }
+
+    @Test
+    void aRunThatTheWayBackHasOvertakenPointsThereAndCanStillBeContinuedByName() {
+        cluster.with(Program.MISSING, "bao-1");
+        ReloadRun failed = move();
+        ReloadRun back = run(step(failed, Kind.GO_BACK));
+
+        NextSteps next = next(CheckedRun.of(session(), failed, false).run());
+
+        assertEquals(new Recommendation.Later(back.plan().id()), next.best());
+        assertEquals(List.of(), next.offers());
+        assertEquals(Plans.NEW.version(), step(failed, Kind.CONTINUE).version());
+    }
+
+    @Test
+    void aRefusedRunOvertakesNothing() {
+        cluster.with(Program.MISSING, "bao-1")
+                .refuse(
+                        AT_FIRST_STANDBY + 1,
+                        new Answer.Refused(403, "permission denied", "no policy"));
+        ReloadRun failed = move();
+        run(step(failed, Kind.GO_BACK));
+
+        assertEquals(Kind.HEAL, next(failed).recommended().orElseThrow().kind());
+    }
+}
