@@ -1,5 +1,6 @@
 package dev.reseat.truth;
 
+import dev.reseat.reload.Check;
 import dev.reseat.reload.Verdict;
 import dev.reseat.truth.Truth.Spot;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ final class HarmRules {
         if (played.settled().quorum()) {
             return;
         }
-        if (played.explicitGlobal() && warned()) {
+        if (played.explicitGlobal() && played.plan().says(Check.Code.CLUSTER_MAY_STOP)) {
             limits.add(Limit.GLOBAL_STOPS_CLUSTER);
         } else {
             problems.add("the quorum is lost");
@@ -40,11 +41,6 @@ final class HarmRules {
         if (!played.atOnce().quorum() && !verdict.sentence().contains("quorum")) {
             problems.add("the verdict doesn't begin with the lost quorum");
         }
-    }
-
-    private boolean warned() {
-        return played.plan().checks().stream()
-                .anyMatch(c -> c.risk() && c.text().contains("cluster"));
     }
 
     private void crash(String node, Verdict verdict) {

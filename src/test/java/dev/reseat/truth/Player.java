@@ -25,6 +25,7 @@ import dev.reseat.session.StartResult;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -316,7 +317,12 @@ final class Player {
                                         .map(MountPath::new)
                                         .toList());
         ClusterSnapshot snapshot = operator.read();
-        Scope scope = scenario.reach().scope(snapshot);
+        Scope scope =
+                scenario.reach()
+                        .scope(
+                                Assessment.of(snapshot),
+                                target,
+                                scenario.move() ? LabPlugin.NEW : null);
         ReloadChoice choice =
                 new ReloadChoice(
                         target,

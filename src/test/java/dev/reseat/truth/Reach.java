@@ -1,7 +1,10 @@
 package dev.reseat.truth;
 
+import dev.reseat.reload.ReloadTarget;
 import dev.reseat.session.Scope;
-import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Assessment;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The scope that the administrator of a scenario asks for.
 enum Reach {
@@ -12,8 +15,8 @@ enum Reach {
     NODE_BY_NODE;
 
     /// Chooses as the window does, which offers a scope only where the server has it.
-    Scope scope(ClusterSnapshot snapshot) {
-        Scope usual = Scope.usual(snapshot.traits());
+    Scope scope(Assessment now, ReloadTarget target, @Nullable String version) {
+        Scope usual = Scope.usual(now, target, version, List.of());
         Scope wanted =
                 switch (this) {
                     case DEFAULT -> usual;
@@ -21,6 +24,6 @@ enum Reach {
                     case THIS_NODE -> Scope.THIS_NODE;
                     case NODE_BY_NODE -> Scope.NODE_BY_NODE;
                 };
-        return wanted.offeredBy(snapshot.traits()) ? wanted : usual;
+        return wanted.offeredBy(now.snapshot().traits()) ? wanted : usual;
     }
 }
