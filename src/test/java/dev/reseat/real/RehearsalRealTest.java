@@ -24,6 +24,8 @@ import dev.reseat.servers.PluginFile;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.ServerNode;
 import dev.reseat.servers.SharedCluster;
+import dev.reseat.servers.Steering;
+import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.PluginType;
@@ -95,9 +97,29 @@ class RehearsalRealTest {
         return outcomes;
     }
 
+    private Map<String, Outcome> rehearseWith(RaftCluster cluster, Steering steering) {
+        cluster.nodes().forEach(n -> NEW.steer(n.pluginDirectory(), steering));
+        try {
+            return rehearse(cluster);
+        } finally {
+            cluster.nodes().forEach(n -> NEW.unsteer(n.pluginDirectory()));
+        }
+    }
+
     @Test
-    void aVersionThatStartsEverywhere(RaftCluster cluster) {
-        Map<String, Outcome> outcomes = rehearse(cluster);
+    void aVersionThatWritesAtEveryStartFailsOnTheStandbysAndCrashesNone(RaftCluster cluster) {
+        Map<String, Outcome> outcomes =
+                rehearseWith(cluster, Steering.asBuilt().writesAtEveryStart());
+
+        assertEquals(new Starts(), outcomes.remove(of(cluster.active())));
+        assertEquals(
+                List.of(PluginErrorGuide.REDIRECTED, PluginErrorGuide.REDIRECTED),
+                outcomes.values().stream().map(RehearsalRealTest::words).toList());
+    }
+
+    @Test
+    void aVersionThatMigratesStartsEverywhere(RaftCluster cluster) {
+        Map<String, Outcome> outcomes = rehearseWith(cluster, Steering.asBuilt().migrates());
 
         assertEquals(3, outcomes.size());
         outcomes.values().forEach(o -> assertEquals(new Starts(), o));

@@ -15,7 +15,9 @@ import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginProgram;
+import dev.reseat.vault.snapshot.NodeRole;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -162,13 +164,16 @@ final class BuildTrial {
             endAll(error.get());
             return;
         }
+        // Only the active node can migrate the data that the standbys need.
+        waiting.sort(Comparator.comparing(node -> node.role() != NodeRole.ACTIVE));
         for (PlannedNode node : List.copyOf(waiting)) {
             end(node, tryAt(node, mount, requests));
         }
     }
 
     private Outcome tryAt(PlannedNode node, TemporaryMount mount, TemporaryMountRequests requests) {
-        Optional<String> error = requests.setTo(mount.tried(), node);
+        Optional<String> error =
+                requests.setTo(mount.tried(), node).or(() -> requests.awaitData(node));
         if (error.isPresent()) {
             return new CannotTell(error.get());
         }

@@ -3,11 +3,13 @@ package dev.reseat.reload.rehearsal;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.execute.RunClock;
 import dev.reseat.vault.Cluster;
+import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.PlannedRequest;
 import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.answer.RaftPosition;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginProgram;
 import java.time.Duration;
@@ -132,8 +134,39 @@ final class TemporaryMountRequests {
         }
     }
 
+    /// Waits until a standby has what the plugin has migrated on the active node. Returns why it hasn't.
+    Optional<String> awaitData(PlannedNode node) {
+        if (node.asked().equals(active)) {
+            return Optional.empty();
+        }
+        long goal = applied(active);
+        Duration until = clock.elapsed().plus(LATE);
+        for (long own = applied(node.asked()); own > 0 && own < goal; own = applied(node.asked())) {
+            if (clock.elapsed().compareTo(until) > 0) {
+                return Optional.of("it lags behind the active node");
+            }
+            clock.pause(BETWEEN_READINGS);
+        }
+        return Optional.empty();
+    }
+
+    /// Returns 0 if the node tells no index.
+    private long applied(NodeAddress node) {
+        return cluster.readRaftPosition(node).known().map(RaftPosition::applied).orElse(0L);
+    }
+
+    /// A standby whose plugin tries to write would forward the reload, and crash at the active node's write.
     Answer reload(PlannedNode node) {
-        return ask(node.asked(), mount.reload());
+        if (node.asked().equals(active) || !cluster.traits().standbysCanCrash()) {
+            return ask(node.asked(), mount.reload());
+        }
+        Answer answer = ask(node.asked(), mount.reload().unforwarded());
+        if (answer instanceof Answer.Refused refused
+                && refused.status() == 307
+                && probe(node) instanceof Probe.Down) {
+            return new Answer.Failed(307, PluginErrorGuide.REDIRECTED, List.of());
+        }
+        return answer;
     }
 
     Probe probe(PlannedNode node) {

@@ -32,6 +32,7 @@ import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.PlannedRequest;
+import dev.reseat.vault.answer.RaftPosition;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.EntrySource;
 import dev.reseat.vault.plugins.Mount;
@@ -162,6 +163,34 @@ class RehearsalTest {
                         "bao-0 DELETE plugins/catalog/secret/x"),
                 sent());
         assertEquals(List.of(), kept.all());
+    }
+
+    @Test
+    void theActiveNodeGoesFirstAndNoStandbyMayForward() {
+        cluster.nodes(() -> Example.known(Example.threeNodes().reversed()));
+        run();
+
+        assertEquals("bao-0 POST plugins/reload/backend", sent().get(4));
+        assertEquals(
+                List.of(false, true, true),
+                cluster.sends().stream()
+                        .filter(r -> r.path().endsWith("reload/backend"))
+                        .map(PlannedRequest::forbidsForwarding)
+                        .toList());
+    }
+
+    @Test
+    void aStandbyThatLacksTheMigratedDataIsNotTried() {
+        cluster.raft(node ->
+                Example.known(
+                        new RaftPosition(node.equals("bao-1") ? 7 : 8, node.equals("bao-0"))));
+
+        assertEquals(
+                List.of(
+                        new Starts(),
+                        new CannotTell("it lags behind the active node"),
+                        new Starts()),
+                rehearse());
     }
 
     @Test
