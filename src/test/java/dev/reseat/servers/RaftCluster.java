@@ -366,6 +366,21 @@ public final class RaftCluster implements AutoCloseable {
         }
     }
 
+    /// Waits until each node has applied what any had applied, or until one has crashed.
+    public void awaitCatchUp() {
+        long goal = nodes.stream().mapToLong(RaftCluster::applied).max().orElseThrow();
+        Await.until(
+                "all nodes catch up",
+                LIMIT,
+                () ->
+                        nodes.stream().anyMatch(ServerNode::crashed)
+                                || nodes.stream().allMatch(n -> applied(n) >= goal));
+    }
+
+    private static long applied(ServerNode node) {
+        return node.api().get("sys/leader").body().path("raft_applied_index").asLong(0);
+    }
+
     /// Returns true if most nodes run and are unsealed.
     public boolean hasQuorum() {
         return nodes.stream().filter(n -> n.running() && unsealed(n)).count() > nodes.size() / 2;

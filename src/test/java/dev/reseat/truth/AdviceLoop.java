@@ -95,6 +95,8 @@ final class AdviceLoop {
                 Truth after = settled.get();
                 harm(RESTART, now, unsaved, after, unsaved);
                 now = after;
+                // Without a way back, only the removal of the cause helps.
+                asked = !mends && !played.scenario().move() && now.crashed().isEmpty();
                 continue;
             }
             // An act that was done already is no excuse.
@@ -155,9 +157,9 @@ final class AdviceLoop {
                         .filter(n -> n.path("kind").asString().equals("GO_BACK"))
                         .findFirst();
         if (!mends && back.isPresent()) {
-            Result result = paste("GO_BACK", Status.arguments(back.get()));
+            paste("GO_BACK", Status.arguments(back.get()));
             restart();
-            return result;
+            return reloadWhatFailed();
         }
         if (mends) {
             laboratory.restorePrograms(played.scenario());
@@ -172,7 +174,15 @@ final class AdviceLoop {
         if (!mends && played.scenario().move()) {
             return type("GO_BACK", List.of("back", played.plan().id().value(), "--yes"));
         }
-        return type("CHECK", Status.COMMAND);
+        return mends ? reloadWhatFailed() : type("CHECK", Status.COMMAND);
+    }
+
+    private Result reloadWhatFailed() {
+        Result last = type("CHECK", Status.COMMAND);
+        for (List<String> command : new Status(last).clearing()) {
+            last = paste("HEAL", Stream.concat(command.stream(), Stream.of("--yes")).toList());
+        }
+        return last;
     }
 
     /// Finds the command that is printed for the time after the check.
@@ -190,8 +200,9 @@ final class AdviceLoop {
             taken.add(RESTART);
             try {
                 cluster.restart();
+                cluster.awaitCatchUp();
             } catch (UncheckedIOException e) {
-                printed.append("a node ended while it was unsealed: ").append(e).append('\n');
+                printed.append("a node ended as it returned: ").append(e).append('\n');
             }
             if (settled.get().crashed().isEmpty()) {
                 cluster.settled();

@@ -52,8 +52,9 @@ record Scenario(
             List.of(
                     Fault.Harm.FAILS_TO_INITIALISE,
                     Fault.Harm.WRITES_AT_START,
-                    Fault.Harm.EXITS_AT_START,
-                    Fault.Harm.FAILS_TO_SET_UP);
+                    Fault.Harm.ALTERED,
+                    Fault.Harm.FAILS_TO_SET_UP,
+                    Fault.Harm.EXITS_AT_START);
 
     /// The harms that hit an active node too.
     private static final Fault.Harm[] ON_ANY_NODE =
@@ -72,7 +73,7 @@ record Scenario(
     }
 
     /// Gives three of nine seeds a fault that no probe shows at once, two others two faults, and one a fault of all standbys.
-    /// They take turns, so that any 36 seeds in a row have all.
+    /// They take turns, so that any 45 seeds in a row have all.
     private Scenario hidden(Product product) {
         int turn = Math.floorMod(seed / 9, 4);
         boolean standbys = product == Product.OPENBAO;
@@ -93,7 +94,14 @@ record Scenario(
                                     Fault.Harm.FAILS_TO_INITIALISE,
                                     0),
                             turn != 1);
-            case 3 -> standbys ? with(new Fault.StandbysFail(ON_STANDBYS.get(turn)), true) : this;
+            case 3 ->
+                    standbys
+                            ? with(
+                                    new Fault.StandbysFail(
+                                            ON_STANDBYS.get(
+                                                    Math.floorMod(seed / 9, ON_STANDBYS.size()))),
+                                    true)
+                            : this;
             case 6 ->
                     with(
                             new Fault.SecondRun(

@@ -154,6 +154,12 @@ final class StandbyFiles {
                                     one ? "it returns, it needs" : "they return, they need",
                                     p.fullName(),
                                     described(p));
+            if (plan.choice().nodeByNode()) {
+                // A node starts its plugins before it catches up, and a local reload leaves nothing
+                // to catch up on.
+                text +=
+                        " Reload the mounts there afterwards, because a node returns with the version that it last knew.";
+            }
             found.add(
                     new Check(
                             Check.Level.WARNING,
