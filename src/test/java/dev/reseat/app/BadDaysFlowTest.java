@@ -167,8 +167,7 @@ class BadDaysFlowTest {
         for (int node = 0; node < nodes.size(); node++) {
             states.add(run.cells().at(0, node).state().shown());
         }
-        assertEquals(
-                List.of("verified", "verified", "down", "not reloaded", "not reloaded"), states);
+        assertEquals(List.of("verified", "verified", "verified", "down", "not reloaded"), states);
     }
 
     @Test

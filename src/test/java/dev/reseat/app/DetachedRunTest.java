@@ -10,6 +10,8 @@ import dev.reseat.practice.BadDay;
 import dev.reseat.practice.PracticeCluster;
 import dev.reseat.practice.SimulatedServer;
 import dev.reseat.reload.Verdict;
+import dev.reseat.session.Scope;
+import dev.reseat.ui.reload.model.PlanOptions;
 import dev.reseat.ui.reload.model.ReloadModel;
 import dev.reseat.ui.reload.model.ReloadState;
 import dev.reseat.ui.window.fixtures.Headless;
@@ -49,7 +51,11 @@ class DetachedRunTest {
         program = new OpenProgram(folder, Map.of());
         program.signIn(server.address(), practice.token());
         ReloadModel reload = program.app.reload();
-        Toolkit.run(() -> program.model().selection().set(Set.of(mounts)));
+        Toolkit.run(() -> {
+            // one request for each mount
+            reload.options().scopeProperty().set(PlanOptions.SCOPES.indexOf(Scope.GLOBAL));
+            program.model().selection().set(Set.of(mounts));
+        });
         until(() -> reload.stateProperty().get() instanceof ReloadState.Planning);
         Toolkit.run(() -> {
             reload.review();

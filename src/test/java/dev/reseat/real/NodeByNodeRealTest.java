@@ -17,14 +17,17 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.PluginFile;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.ServerNode;
 import dev.reseat.servers.ServerSetUp;
 import dev.reseat.servers.SharedCluster;
+import dev.reseat.servers.Steering;
+import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.NodeAddress;
-import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// Reloads one node after the other, each at its own address.
@@ -39,32 +42,30 @@ class NodeByNodeRealTest {
         Insides before = Insides.of(cluster, "walked/");
         cluster.setUp().tune("walked", "v1.1.0");
         try (Operator operator = Operator.at(cluster)) {
-            ReloadPlan plan = operator.plan(everywhere(cluster));
-            ServerNode first = at(cluster, plan.nodes().getFirst());
-            ServerNode second = at(cluster, plan.nodes().get(1));
-            assertEquals(cluster.active(), at(cluster, plan.nodes().getLast()));
+            ReloadPlan plan = operator.plan(everywhere(cluster, "walked/"));
+            ServerNode first = at(cluster, plan.nodes().get(1));
+            ServerNode second = at(cluster, plan.nodes().getLast());
+            assertEquals(cluster.active(), at(cluster, plan.nodes().getFirst()));
             next.removeFrom(first.pluginDirectory());
             long audited = second.audit().size();
-            long auditedActive = cluster.active().audit().size();
+
             try {
-                Findings found = new Findings(operator.run(plan)).is(Verdict.Word.FAILED);
+                Findings found = new Findings(operator.run(plan)).is(Verdict.Word.PARTIAL);
 
                 assertInstanceOf(CellState.Down.class, found.cell("walked/", first));
-                assertTrue(found.verdict().beside().startsWith("Not reached: "), found::whole);
-                for (ServerNode spared : List.of(second, cluster.active())) {
-                    assertEquals(
-                            before.at(spared, "walked/"),
-                            new ServerSetUp(cluster.api(spared)).info("walked"));
-                }
-                assertEquals(0, second.audit().requestsSince(audited, RELOAD).size());
                 assertEquals(
-                        0, cluster.active().audit().requestsSince(auditedActive, RELOAD).size());
+                        before.at(second, "walked/"),
+                        new ServerSetUp(cluster.api(second)).info("walked"));
+                assertEquals(0, second.audit().requestsSince(audited, RELOAD).size());
 
                 next.installInto(first.pluginDirectory());
                 operator.cluster().clearCaches();
-                for (NextStep step : EndedRuns.nextSteps(found.run())) {
-                    new Findings(operator.run(operator.plan(Plans.choice(step))))
-                            .is(Verdict.Word.VERIFIED);
+                for (NextStep step : EndedRuns.nextSteps(found.run(), operator.read())) {
+                    if (step.kind() != NextStep.Kind.GO_BACK) {
+                        Findings later =
+                                new Findings(operator.run(operator.plan(Plans.choice(step))));
+                        assertTrue(later.verdict().confirmed(), later::whole);
+                    }
                 }
             } finally {
                 next.installInto(first.pluginDirectory());
@@ -75,9 +76,43 @@ class NodeByNodeRealTest {
         cluster.api().delete("sys/mounts/walked").ok();
     }
 
-    private static ReloadChoice everywhere(RaftCluster cluster) {
+    @Test
+    void aPluginMigratesOnTheActiveNodeAndOneThatAlwaysWritesFailsOnOneStandby(
+            RaftCluster cluster) {
+        PluginFile next = LabPlugins.engineWithoutSharing("v1.1.0");
+        cluster.mount("migrated", LabPlugins.engineWithoutSharing("v1.0.0"));
+        cluster.setUp().tune("migrated", "v1.1.0");
+        ReloadChoice all = everywhere(cluster, "migrated/");
+        try (Operator operator = Operator.at(cluster)) {
+            try {
+                steer(cluster, next, Steering.asBuilt().migrates());
+                new Findings(operator.run(operator.plan(all))).is(Verdict.Word.VERIFIED);
+
+                steer(cluster, next, Steering.asBuilt().writesAtEveryStart());
+                operator.cluster().clearCaches();
+                ReloadRun run = operator.run(operator.plan(all));
+
+                assertEquals(
+                        new CellState.Down(PluginErrorGuide.REDIRECTED),
+                        run.cells().at(0, 1).state());
+                assertEquals(new CellState.Waiting(), run.cells().at(0, 2).state());
+                assertEquals(Optional.empty(), run.outage());
+            } finally {
+                // Disabling a mount that is down would crash the standby.
+                steer(cluster, next, Steering.asBuilt());
+                operator.run(operator.plan(all));
+            }
+        }
+        cluster.api().delete("sys/mounts/migrated").ok();
+    }
+
+    private static void steer(RaftCluster cluster, PluginFile plugin, Steering how) {
+        cluster.nodes().forEach(node -> plugin.steer(node.pluginDirectory(), how));
+    }
+
+    private static ReloadChoice everywhere(RaftCluster cluster, String mount) {
         return new ReloadChoice(
-                Operator.mounts("walked/"),
+                Operator.mounts(mount),
                 ReloadScope.LOCAL,
                 Pace.CAREFUL,
                 cluster.nodes().stream().map(n -> new NodeAddress(n.address().toString())).toList(),

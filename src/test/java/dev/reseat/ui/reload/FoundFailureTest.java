@@ -19,6 +19,7 @@ import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
 import dev.reseat.session.Refusal;
+import dev.reseat.session.Scope;
 import dev.reseat.ui.reload.plan.ConfirmView;
 import dev.reseat.ui.window.fixtures.Headless;
 import dev.reseat.ui.window.fixtures.Toolkit;
@@ -47,6 +48,7 @@ class FoundFailureTest {
         desk.connect(environment);
         desk.snapshots.publish(SampleCluster.reachable().withRights(Example.known(Trials.all())));
         desk.selection.set(List.of(CORP, PARTNERS));
+        desk.model.setScope(Scope.GLOBAL);
         return desk.planned();
     }
 
@@ -176,7 +178,7 @@ class FoundFailureTest {
         desk.model.rehearsal().askAgain(desk.planned());
 
         assertTrue(says(desk.planned(), "v0.9.2 doesn’t start on bao-3"));
-        Check others = desk.planned().checks().get(1);
+        Check others = desk.planned().checks().get(2);
         assertEquals(Check.Level.WARNING, others.level());
         assertTrue(others.text().endsWith("goes down."), "a restart can't be rehearsed");
     }

@@ -10,6 +10,7 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.session.Connection;
 import dev.reseat.session.Runs;
+import dev.reseat.session.Scope;
 import dev.reseat.ui.reload.model.ReloadModel;
 import dev.reseat.ui.reload.model.ReloadState;
 import dev.reseat.ui.reload.model.WindowSession;
@@ -96,7 +97,11 @@ public final class PlanningDesk {
 
     /// Sends a plan for two mounts.
     public void begin() {
-        review(Environment.LOCAL, CORP, PARTNERS);
+        connect(Environment.LOCAL);
+        selection.set(List.of(CORP, PARTNERS));
+        // one step for each mount
+        model.setScope(Scope.GLOBAL);
+        model.review();
         model.send("");
     }
 

@@ -86,7 +86,7 @@ class RecommendationTest {
             case Recommendation.Later _ -> "the later run";
             case Recommendation.Check _ -> "check again";
             case Recommendation.Plan p ->
-                    p.step().kind() + " on " + ((NextStep) p.step()).nodes().size();
+                    p.step().kind() + " on " + ((NextStep) p.step()).namedNodes().size();
         };
     }
 

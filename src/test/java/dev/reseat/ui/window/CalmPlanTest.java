@@ -92,7 +92,10 @@ class CalmPlanTest {
         Toolkit.run(() -> {
             SampleWindow window = usual(traits);
             ScrollPane scroll = (ScrollPane) node(window, "#reload-scroll");
-            assertTrue(node(window, "#reload-risks").isVisible());
+            assertEquals(
+                    traits.standbysCanCrash(),
+                    node(window, "#reload-risks") == null,
+                    "node by node has no risk");
             assertTrue(
                     scroll.getContent().getLayoutBounds().getHeight()
                             <= scroll.getViewportBounds().getHeight());

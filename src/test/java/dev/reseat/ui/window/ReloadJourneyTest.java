@@ -9,6 +9,7 @@ import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.SampleCluster;
+import dev.reseat.session.Scope;
 import dev.reseat.ui.reload.model.ReloadModel;
 import dev.reseat.ui.reload.model.ReloadState;
 import dev.reseat.ui.window.fixtures.Headless;
@@ -142,6 +143,7 @@ class ReloadJourneyTest {
         robot.interact(() -> {
             model.go(Screen.BOARD);
             assertFalse(robot.shows("#board-stage"));
+            reload().setScope(Scope.GLOBAL);
             reload().review();
             reload().send("");
         });

@@ -2,6 +2,7 @@ package dev.reseat.ui.window;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakeRuns;
@@ -137,7 +138,7 @@ class SignInAgainTest {
                 SampleCluster.reachable().withNodes(new Part.Known<>(rest, SampleCluster.READ)));
         model.signInAgain().run();
         signIn();
-        assertEquals(ReloadScope.GLOBAL, planned().choice().scope());
+        assertTrue(planned().walksAllNodes());
         assertEquals(rest.size(), planned().nodes().size());
     }
 
@@ -147,7 +148,7 @@ class SignInAgainTest {
         signIn();
         model.selection().set(List.of(CORP));
         waiting.runAll();
-        assertEquals(ReloadScope.GLOBAL, planned().choice().scope());
+        assertTrue(planned().walksAllNodes());
     }
 
     @ParameterizedTest

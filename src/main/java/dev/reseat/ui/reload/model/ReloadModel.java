@@ -166,8 +166,10 @@ public final class ReloadModel {
         switch (state.get()) {
             case ReloadState.Nothing _ -> state.set(new ReloadState.Planning(plan, ""));
             case ReloadState.Planning(ReloadPlan old, String trouble) -> {
-                // a refresh must not hide why nothing was sent
-                boolean same = old.choice().equals(plan.choice());
+                // a refresh must not hide why nothing was sent, even if it changes the usual scope
+                boolean same =
+                        old.choice().target().equals(plan.choice().target())
+                                && Objects.equals(old.choice().version(), plan.choice().version());
                 state.set(new ReloadState.Planning(plan, same ? trouble : ""));
             }
             case ReloadState.Confirming c -> {

@@ -84,7 +84,10 @@ final class RunCards {
         this.limit = UnseenRestart.sentence(run);
         String answer = answer();
         boolean free = plan.mounts().isEmpty();
-        this.title = free || letters(answer) <= LONG_TITLE ? answer : briefly();
+        this.title =
+                free || run.outage().isPresent() || letters(answer) <= LONG_TITLE
+                        ? answer
+                        : briefly();
         // the list of mounts names what is down
         String whole = title.equals(answer) || !damage.none() ? "" : answer + ".";
         this.notes = Stream.concat(Stream.of(whole), notes()).filter(n -> !n.isEmpty()).toList();
@@ -100,7 +103,10 @@ final class RunCards {
     Card headline() {
         boolean down =
                 now.known()
-                        && (!damage.none() || !connections.down().isEmpty() || now.view().worse());
+                        && (!damage.none()
+                                || run.outage().isPresent()
+                                || !connections.down().isEmpty()
+                                || now.view().worse());
         // takes the room that is kept for a note
         boolean dated = letters(title) <= TITLE && !plan.mounts().isEmpty();
         String date = dated ? RunSummary.second(RunSummary.begun(now.view()), zone) : "";
@@ -210,6 +216,9 @@ final class RunCards {
     }
 
     private String answer() {
+        if (now.known() && run.outage().isPresent()) {
+            return EventText.outage(run.outage().get());
+        }
         if (!damage.none()) {
             return now.known() ? damage.sentence(home) : damage.formerly(home);
         }
@@ -320,7 +329,9 @@ final class RunCards {
 
     /// Counts what a long list hides, and names the nodes that were not reached.
     private Card notReloaded() {
-        boolean listed = plan.mounts().size() <= RunRows.SHORT && !plan.choice().nodeByNode();
+        boolean listed =
+                plan.mounts().size() <= RunRows.SHORT
+                        && !(plan.choice().nodeByNode() && plan.atChosenNodes());
         List<Remark> remarks =
                 run.verdict().filter(_ -> !listed).map(Verdict::remarks).orElse(List.of());
         String words =

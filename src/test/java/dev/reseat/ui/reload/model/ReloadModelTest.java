@@ -56,7 +56,7 @@ class ReloadModelTest {
     void everySwitchMakesAnotherPlan() {
         desk.connect(Environment.LOCAL);
         desk.selection.set(List.of(CORP, PARTNERS));
-        assertEquals(ReloadScope.GLOBAL, desk.planned().choice().scope());
+        assertTrue(desk.planned().walksAllNodes());
         assertEquals(5, desk.planned().nodes().size());
         desk.model.options().scopeProperty().set(0);
         assertEquals(ReloadScope.LOCAL, desk.planned().choice().scope());
@@ -87,7 +87,7 @@ class ReloadModelTest {
         desk.model.send("");
         desk.refuse();
         desk.model.done();
-        assertEquals(ReloadScope.GLOBAL, desk.planned().choice().scope());
+        assertTrue(desk.planned().walksAllNodes());
         assertEquals(5, desk.planned().nodes().size());
     }
 
@@ -98,7 +98,7 @@ class ReloadModelTest {
         desk.selection.set(List.of(CORP));
         desk.model.options().scopeProperty().set(PlanOptions.SCOPES.indexOf(Scope.NODE_BY_NODE));
         assertEquals(
-                List.of("bao-1", "bao-2", "bao-3", "bao-0"),
+                List.of("bao-0", "bao-1", "bao-2", "bao-3"),
                 desk.planned().nodes().stream().map(PlannedNode::name).toList());
         desk.selection.clear();
         desk.selection.set(List.of(PARTNERS));

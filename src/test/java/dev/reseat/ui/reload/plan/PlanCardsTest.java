@@ -102,7 +102,7 @@ class PlanCardsTest {
 
     @Test
     void withoutARiskThereIsNoCard() {
-        ReloadPlan plan = Plans.sameBinary(Example.BAO_2_7, ReloadScope.GLOBAL, Pace.CAREFUL, 1);
+        ReloadPlan plan = Plans.nodeByNode(Example.BAO_2_7, 1);
         assertEquals(Optional.empty(), PlanCards.risks(plan, List.of()));
         assertEquals(Optional.empty(), PlanCards.stops(plan));
     }
@@ -116,7 +116,8 @@ class PlanCardsTest {
                 List.of(
                         "You can’t go back to docs v1.0.0: the catalog no longer has the binary that runs now.",
                         "If a standby can’t start v2.0.0, it restarts all its plugins. Then every mount whose program is missing there goes down."),
-                texts.subList(0, 2));
+                texts.subList(1, 3));
+        assertTrue(texts.getFirst().startsWith("The whole cluster can stop"), texts::toString);
         assertTrue(
                 texts.contains("1 mount you didn’t select may restart too: neighbor/."),
                 texts::toString);
