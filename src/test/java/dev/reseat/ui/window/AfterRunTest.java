@@ -10,9 +10,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.PastRun;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.SpreadCluster;
+import dev.reseat.ui.board.BoardClicks;
+import dev.reseat.ui.changes.ChangedSample;
+import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.window.fixtures.Headless;
+import dev.reseat.ui.window.fixtures.LedgerSample;
+import dev.reseat.ui.window.fixtures.RunEnds;
 import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.ui.window.fixtures.Toolkit;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
+import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.ListView;
@@ -172,6 +180,41 @@ class AfterRunTest {
             window.runs.diskFails("The disk is full.").done(0);
             assertTrue(find(window, "#reload-report").isVisible());
             assertFalse(find(window, "#reload-stop").isVisible());
+        });
+    }
+
+    @Test
+    void onlyWhatTheOwnReloadDidNotPlanCountsAsAChange() {
+        Toolkit.run(() -> {
+            SampleWindow window = SampleWindow.troubled();
+            RunEnds.verified(RunEnds.begin(window, List.of(MountPath.auth("corp"))));
+            window.change();
+            assertEquals("", window.model.changes().summaryProperty().getValue());
+            window.show(SampleCluster.full());
+            assertNotEquals(
+                    "", window.model.changes().summaryProperty().getValue(), "somebody went back");
+        });
+    }
+
+    @Test
+    void aDeadMountIsNowhereUnversioned() {
+        Toolkit.run(() -> {
+            SampleWindow window =
+                    window().show(
+                                    ChangedSample.withAuths(
+                                            ChangedSample.each(
+                                                    "auth/corp/",
+                                                    m ->
+                                                            ChangedSample.running(
+                                                                    m, new PluginBuild("", "")))));
+            window.model.mounts().table().data().filterProperty().set("auth/corp/");
+            window.open(new DetailsTarget.OfMount(MountPath.auth("corp")));
+            String words =
+                    LedgerSample.texts(window, ".main-window")
+                            + new BoardClicks(window.go(Screen.BOARD).laidOut())
+                                    .card("auth/corp/")
+                                    .tooltip();
+            assertFalse(words.contains("unversioned"), words);
         });
     }
 }

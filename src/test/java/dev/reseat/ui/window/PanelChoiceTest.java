@@ -25,6 +25,8 @@ import java.util.stream.Collectors;
 import javafx.beans.property.BooleanProperty;
 import javafx.scene.control.IndexedCell;
 import javafx.scene.control.Label;
+import javafx.scene.control.TableView;
+import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 
@@ -188,5 +190,30 @@ class PanelChoiceTest {
             window.press("#reload-done");
             assertTrue(rows(window, "#past-list").stream().noneMatch(IndexedCell::isSelected));
         });
+    }
+
+    @Test
+    void whatTheSearchHasFoundGetsTheCursorAlsoIfAFilterHidIt() {
+        Toolkit.run(() -> {
+            SampleWindow window = window(Screen.MOUNTS);
+            window.model.mounts().table().data().filterProperty().set("corp");
+            search(window, "kv/");
+            TableView<?> table = (TableView<?>) settled(window).lookup("#mounts-table");
+            assertEquals("kv/", ((Row) table.getFocusModel().getFocusedItem()).target().name());
+            window.go(Screen.BOARD).model.board().filterProperty().set("corp");
+            search(window, "auth/kubernetes/");
+            assertTrue(
+                    settled(window)
+                            .lookup("#board-surface")
+                            .getAccessibleText()
+                            .startsWith("Mount auth/kubernetes/"));
+        });
+    }
+
+    private static void search(SampleWindow window, String text) {
+        window.press("#window-search");
+        TextField field = (TextField) settled(window).getScene().getFocusOwner();
+        field.setText(text);
+        Clicks.type(field, KeyCode.ENTER);
     }
 }

@@ -13,8 +13,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.Shipped;
+import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
 import dev.reseat.ui.kit.desktop.FileQuestion;
+import dev.reseat.ui.window.fixtures.Clicks;
 import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.plugins.Catalog;
@@ -35,6 +37,7 @@ import javafx.scene.Scene;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -196,6 +199,24 @@ class ReleaseDialogTest {
             window.press("#version-use-0").press("#version-other").press("#version-use-1");
             assertEquals(
                     List.of("v1.2.0", "corp-sso_v1.2.0", Shipped.sha256(PROGRAM)), fields(window));
+        });
+    }
+
+    @Test
+    void enterRegistersTheSumOfALineFromSha256sum() {
+        Toolkit.run(() -> {
+            String line = "AB".repeat(32) + "  my plugins/corp-sso";
+            SampleWindow window =
+                    dialog().write("#version-number", "1.2.0")
+                            .write("#version-command", "corp-sso_v1.2.0");
+            Node field = window.laidOut().lookup("#version-sum");
+            window.write("#version-sum", line + "cd".repeat(32) + "  other");
+            Clicks.type(field, KeyCode.ENTER);
+            assertEquals(List.of(), window.runs.started(), "two sums");
+            window.write("#version-sum", line);
+            Clicks.type(field, KeyCode.ENTER);
+            var entry = (ReloadTarget.CatalogEntry) window.runs.run().plan().choice().target();
+            assertEquals("ab".repeat(32), entry.build().sha256());
         });
     }
 }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Trials;
 import dev.reseat.reload.rehearsal.RehearsalResult;
+import dev.reseat.ui.window.fixtures.Clicks;
 import dev.reseat.ui.window.fixtures.Headless;
 import dev.reseat.ui.window.fixtures.LedgerSample;
 import dev.reseat.ui.window.fixtures.SampleWindow;
@@ -146,6 +147,19 @@ class ShortNamesTest {
             list.setMaxHeight(400);
             settled(window);
             assertTrue(list.lookupAll(".scroll-bar").stream().noneMatch(Node::isVisible));
+        });
+    }
+
+    @Tag("layout")
+    @Test
+    void theNodesTableKeepsEachNameInOneLine() {
+        Toolkit.run(() -> {
+            SampleWindow window = LedgerSample.window(Example.BAO_2_7).go(Screen.NODES);
+            window.shown(1120, 800);
+            Node table = settled(window).lookup("#nodes-table");
+            Text name = (Text) Clicks.rows(table).getFirst().lookup(".text");
+            assertEquals("ip-10-42-17-203", name.getText());
+            assertTrue(name.getLayoutBounds().getHeight() < 2 * name.getFont().getSize());
         });
     }
 }

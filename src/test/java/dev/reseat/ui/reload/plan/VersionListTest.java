@@ -7,8 +7,10 @@ import dev.reseat.reload.ReloadTarget;
 import dev.reseat.session.VersionOptions;
 import dev.reseat.session.VersionOptions.Wanted;
 import dev.reseat.ui.kit.SteadyChoice.Item;
+import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -66,5 +68,23 @@ class VersionListTest {
         Wanted pin = new Wanted(LEDGER, "v1.0.0", true, Pinning.SET);
         assertEquals(new Item<>(pin, "Pin the configured version"), list.items().getLast());
         assertEquals(pin, list.itemFor(pin));
+    }
+
+    @Test
+    void aNewerVersionHasNotFailedAndTakesNoMountBack() {
+        VersionList list =
+                new VersionList(
+                        new VersionOptions(
+                                new ReloadTarget.OfPlugin(PluginType.AUTH, "sso"),
+                                List.of("v1.11.0", "v1.10.0", "v1.9.0"),
+                                Set.of(),
+                                "",
+                                false,
+                                Set.of("v1.11.0")));
+        PluginBuild old = new PluginBuild("v1.9.0", "");
+        assertEquals(Optional.of("v1.10.0"), list.newerThan(List.of(old)));
+        assertEquals(Optional.empty(), list.newerThan(List.of(new PluginBuild("v1.10.0", ""))));
+        assertEquals(
+                Optional.empty(), list.newerThan(List.of(old, new PluginBuild("v1.11.0", ""))));
     }
 }

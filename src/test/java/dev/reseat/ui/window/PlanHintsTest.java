@@ -1,0 +1,34 @@
+package dev.reseat.ui.window;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.fakes.Example;
+import dev.reseat.ui.window.fixtures.Headless;
+import dev.reseat.ui.window.fixtures.LedgerSample;
+import dev.reseat.ui.window.fixtures.SampleWindow;
+import dev.reseat.ui.window.fixtures.Toolkit;
+import dev.reseat.vault.plugins.MountPath;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// The lines below the rows *Version* and *Pace* of a plan.
+@Headless
+class PlanHintsTest {
+    @Test
+    void aNewerVersionIsMentionedAndOnlyAClickChoosesIt() {
+        Toolkit.run(() -> {
+            SampleWindow window =
+                    LedgerSample.shown(Example.BAO_2_7)
+                            .choose(List.of(MountPath.secret("billing")));
+            assertTrue(LedgerSample.texts(window, "#reload-panel").contains("v1.1.0 is available"));
+            assertNull(window.plan().choice().version());
+            window.press("#reload-version-newer");
+            assertEquals("v1.1.0", window.plan().choice().version());
+            assertFalse(
+                    LedgerSample.texts(window, "#reload-panel").contains("v1.1.0 is available"));
+        });
+    }
+}
