@@ -25,7 +25,7 @@ import java.util.Set;
 ///
 /// Compares names and versions, not builds. Mount tables show an empty or old sha256 after a failed reload. They also do
 /// after a neighbor has moved to another binary of the same version.
-final class SharedProcesses {
+public final class SharedProcesses {
     private final ReloadPlan plan;
     private final List<Row> rows;
     private final Set<MountPath> planned;
@@ -45,6 +45,26 @@ final class SharedProcesses {
 
     static List<MountLocation> neighbors(Assessment assessment, ReloadPlan plan) {
         return new SharedProcesses(assessment, plan).neighbors();
+    }
+
+    /// Returns true if the canary keeps its version, and so restarts a process that later mounts of the plan may share.
+    public static boolean withCanary(ReloadPlan plan) {
+        for (Step step : plan.steps()) {
+            if (step instanceof Step.Reload reload && reload.role() == Step.Role.CANARY) {
+                PlannedMount canary = plan.mounts().get(reload.mounts().getFirst());
+                String version = ReloadPlan.starts(plan.choice(), canary).version();
+                return runs(canary, version)
+                        && plan.mounts().stream()
+                                        .filter(m -> m.sharesPin(canary) && runs(m, version))
+                                        .count()
+                                > 1;
+            }
+        }
+        return false;
+    }
+
+    private static boolean runs(PlannedMount mount, String version) {
+        return mount.ran().filter(build -> build.version().equals(version)).isPresent();
     }
 
     /// External mounts at the nodes that the plan reaches. The snapshot's own tables, those of the active node, are newer

@@ -31,4 +31,21 @@ class PlanHintsTest {
                     LedgerSample.texts(window, "#reload-panel").contains("v1.1.0 is available"));
         });
     }
+
+    @Test
+    void oneFirstSaysWhenItCannotProtectTheRest() {
+        Toolkit.run(() -> {
+            SampleWindow window =
+                    LedgerSample.shown(Example.BAO_2_7)
+                            .choose(
+                                    List.of(
+                                            MountPath.secret("billing"),
+                                            MountPath.secret("payroll")));
+            assertEquals(
+                    List.of("They may share a process, and go down together."),
+                    LedgerSample.texts(window, "#reload-pace-note"));
+            window.press("#reload-version-newer");
+            assertEquals(List.of(), LedgerSample.texts(window, "#reload-pace-note"));
+        });
+    }
 }

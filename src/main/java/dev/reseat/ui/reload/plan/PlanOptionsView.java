@@ -6,6 +6,7 @@ import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.ScopeText;
+import dev.reseat.reload.plan.SharedProcesses;
 import dev.reseat.session.Scope;
 import dev.reseat.session.VersionOptions;
 import dev.reseat.ui.kit.PanelWidgets;
@@ -165,8 +166,12 @@ final class PlanOptionsView extends VBox {
                         ? chosen
                         : paces.getFirst().value());
         pace.control().setDisable(fixed);
-        paceNote.setText(
-                fixed || plan.choice().pace() == Pace.CAREFUL ? "" : PlanSummary.order(plan));
+        if (!fixed && plan.choice().pace() != Pace.CAREFUL) {
+            paceNote.setText(PlanSummary.order(plan));
+        } else {
+            paceNote.setText(
+                    SharedProcesses.withCanary(plan) ? Messages.text("reload.pace.shared") : "");
+        }
     }
 
     private static Item<Pace> pace(Pace pace, String key) {
