@@ -9,7 +9,7 @@ import java.util.Optional;
 ///
 /// @param text sentences for the user
 /// @param lacking the nodes that need a program; empty if the step is about something else
-/// @param program the build to copy, if it is a single one with a sha256
+/// @param program the registered build to copy, if it is a single one with a sha256
 /// @param command a shell command that helps; may be empty
 /// @param elsewhere the mounts of one other namespace that need a reload
 public record ManualStep(

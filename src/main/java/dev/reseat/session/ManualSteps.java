@@ -35,7 +35,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// Says what the user has to do outside Reseat after a run. Pure.
 final class ManualSteps {
@@ -151,10 +150,30 @@ final class ManualSteps {
         return failures.loggedCause().filter(PluginErrorGuide::oldSdk).isPresent();
     }
 
+    /// Returns true if the only known cause was a missing file, and that is there now.
+    boolean copied(ProgramFiles files) {
+        List<String> causes = causes(files);
+        return files.present()
+                && !failures.hangs()
+                && !causes.isEmpty()
+                && causes.stream().allMatch(PluginErrorGuide::fileMissing);
+    }
+
+    String copiedTo(NextStep repair) {
+        return "The program is on %s now.".formatted(named(nodesToRepair(repair)));
+    }
+
+    /// A later check only finds that the mount is down, so the logged cause comes first.
+    private List<String> causes(ProgramFiles files) {
+        List<String> causes = new ArrayList<>();
+        failures.loggedCause().ifPresent(causes::add);
+        causes.addAll(failures.causes());
+        files.missed().filter(PluginErrorGuide::fileMissing).ifPresent(causes::add);
+        return causes;
+    }
+
     /// Names what has to change before a reload can help.
-    ///
-    /// @param hasPrograms true if its nodes are known to have the files
-    ManualStep before(NextStep repair, boolean hasPrograms) {
+    ManualStep before(NextStep repair, ProgramFiles files) {
         List<String> nodes = nodesToRepair(repair);
         if (failures.hangs()) {
             return new ManualStep(
@@ -165,11 +184,9 @@ final class ManualSteps {
         Optional<PlannedMount> mount = failures.broken();
         Optional<PluginBuild> wanted =
                 mount.flatMap(PlannedMount::expected).filter(build -> !build.sha256().isEmpty());
-        // A later check only finds that the mount is down, so the logged cause comes first.
-        List<String> messages =
-                Stream.concat(failures.loggedCause().stream(), failures.causes().stream()).toList();
+        List<String> messages = causes(files);
         boolean usual =
-                !hasPrograms
+                !files.present()
                         && messages.isEmpty()
                         && wanted.isPresent()
                         && mount.orElseThrow().changes();
@@ -208,13 +225,18 @@ final class ManualSteps {
             String guess = "%s may lack the %s.".formatted(named(nodes), lacking);
             return new ManualStep(
                     Kind.REMOVE_CAUSE,
-                    advice.map(Advice::cause).orElse(guess) + " " + PluginErrorGuide.IN_PODS,
+                    advice.map(Advice::cause).orElse(guess)
+                            + " "
+                            + PluginErrorGuide.IN_PODS
+                            + " These commands check the file in each pod.",
                     pods.get()
                             .checksum(
                                     run.nodes().stream().map(PlannedNode::asked).toList(),
                                     path,
                                     wanted.map(PluginBuild::sha256).orElse("")));
         }
+        boolean needsSum =
+                usual || messages.stream().anyMatch(PluginErrorGuide::needsRegisteredFile);
         // No message names a cause, so a missing file is only the likeliest one.
         String copy =
                 programs.size() == 1
@@ -227,7 +249,7 @@ final class ManualSteps {
                 Kind.REMOVE_CAUSE,
                 advice.map(Advice::sentences).orElse(copy),
                 lacks ? nodes : List.of(),
-                wanted.filter(_ -> programs.size() == 1),
+                needsSum && programs.size() == 1 ? wanted : Optional.empty(),
                 "");
     }
 

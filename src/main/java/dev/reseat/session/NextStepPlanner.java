@@ -33,7 +33,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -43,7 +42,7 @@ final class NextStepPlanner {
     private final ReloadRun run;
     private final Assessment now;
     private final Function<ReloadChoice, ReloadPlan> planner;
-    private final Predicate<ReloadPlan> hasPrograms;
+    private final Function<ReloadPlan, ProgramFiles> files;
     private final ConnectionResults connections;
     private final ManualSteps manualSteps;
     private final ExposedNeighbors exposed;
@@ -69,8 +68,8 @@ final class NextStepPlanner {
             RunSeries series,
             Assessment now,
             Function<ReloadChoice, ReloadPlan> planner,
-            Predicate<ReloadPlan> hasPrograms) {
-        this.hasPrograms = hasPrograms;
+            Function<ReloadPlan, ProgramFiles> files) {
+        this.files = files;
         this.series = series;
         this.run = series.last();
         this.now = now;
@@ -335,10 +334,19 @@ final class NextStepPlanner {
         if (step instanceof NextStep reload
                 && NextStep.reopening(run).filter(reload::equals).isEmpty()) {
             // A successful repair shows that the cause is gone, unless a mount is down elsewhere.
-            boolean mended = !AttentionNeeded.after(run) && noneDown(reload.mounts());
-            return mended || onlyUnanswered()
-                    ? List.of()
-                    : List.of(manualSteps.before(reload, hasPrograms.test(plan)));
+            boolean mended =
+                    !AttentionNeeded.after(run)
+                            && Damage.of(run).none()
+                            && noneDown(reload.mounts());
+            if (mended || onlyUnanswered()) {
+                return List.of();
+            }
+            ProgramFiles found = files.apply(plan);
+            if (manualSteps.copied(found)) {
+                notes.add(manualSteps.copiedTo(reload));
+                return List.of();
+            }
+            return List.of(manualSteps.before(reload, found));
         }
         return connections.down().isEmpty()
                 ? List.of()

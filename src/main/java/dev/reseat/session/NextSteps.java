@@ -9,10 +9,10 @@ import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.snapshot.Assessment;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The one list of what the user can do after a run, for the window and the commands. Each step was planned, and no check stops it.
@@ -71,21 +71,21 @@ public record NextSteps(
             boolean known,
             Assessment now,
             Function<ReloadChoice, ReloadPlan> planner) {
-        return of(series, known, now, planner, _ -> false);
+        return of(series, known, now, planner, _ -> ProgramFiles.UNKNOWN);
     }
 
-    /// @param hasPrograms returns true if the nodes of a plan are known to have the files that it starts
+    /// @param files returns what the nodes of a repair have answered
     static NextSteps of(
             RunSeries series,
             boolean known,
             Assessment now,
             Function<ReloadChoice, ReloadPlan> planner,
-            Predicate<ReloadPlan> hasPrograms) {
+            Function<ReloadPlan, ProgramFiles> files) {
         return series.last().verdict().isEmpty()
                 ? NONE
                 : Recommendation.checksFirst(series.last(), known)
                         ? CHECK_FIRST
-                        : new NextStepPlanner(series, now, planner, hasPrograms).list();
+                        : new NextStepPlanner(series, now, planner, files).list();
     }
 
     /// Returns the recommended step. Empty if that is a check, or if nothing is left to do.
@@ -96,6 +96,12 @@ public record NextSteps(
     /// Returns a copy that recommends the way back, because a check has stopped the repair: its cause is still there. Empty if
     /// there is no way back, or if that needs the cause removed too.
     public Optional<NextSteps> givenUp() {
+        List<String> cause = new ArrayList<>(List.of("The cause is still there."));
+        recommended().stream()
+                .flatMap(repair -> repair.before().stream())
+                .filter(manual -> manual.kind() == ManualStep.Kind.REMOVE_CAUSE)
+                .limit(1)
+                .forEach(manual -> cause.add(manual.text()));
         return of(Kind.GO_BACK).stream()
                 .filter(o ->
                         o.before().stream()
@@ -108,7 +114,7 @@ public record NextSteps(
                                         .distinct()
                                         .toList(),
                                 List.of(),
-                                List.of("The cause is still there.")));
+                                cause));
     }
 
     /// Returns the list for buttons. A command runs after the manual steps and asks the nodes then, but a button opens its plan now.

@@ -20,6 +20,7 @@ import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
 import dev.reseat.reload.rehearsal.TrialText;
+import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.AttentionNeeded;
@@ -33,9 +34,11 @@ import dev.reseat.vault.snapshot.FailedReloads;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -52,6 +55,10 @@ public final class Session {
     private final NameConfirmation nameConfirmation;
     private final StandingFailures failures;
     private volatile @Nullable Assessment newest;
+
+    /// The answers so far, by run and nodes of its repair. They tell when a missing file has been copied.
+    private final Map<List<Object>, ProgramFiles> files = new ConcurrentHashMap<>();
+
     private volatile boolean left;
     private volatile DueMounts due = new DueMounts(Set.of(), List.of());
 
@@ -536,7 +543,10 @@ public final class Session {
         // The window's snapshot may be older than the end of the run.
         Assessment now = read.with(failures(read.snapshot()));
         // After a good run, the way back isn't worth a question to each node at each refresh.
-        boolean asks = AttentionNeeded.after(series.last()) || !series.earlier().isEmpty();
+        boolean asks =
+                AttentionNeeded.after(series.last())
+                        || !series.earlier().isEmpty()
+                        || !Damage.of(series.last()).none();
         return NextSteps.of(
                 series,
                 true,
@@ -547,17 +557,11 @@ public final class Session {
                             ? ask(draft, now).map(known -> draft(now, choice, known)).orElse(draft)
                             : draft;
                 },
-                this::nodesHavePrograms);
-    }
-
-    /// Returns true if each node of a plan has shown that it has the files that the plan starts.
-    private boolean nodesHavePrograms(ReloadPlan plan) {
-        List<Trial> found = trials(plan);
-        // The versions whose standbys restart after a failure are those that tell of a missing
-        // file.
-        return plan.traits().hazards().failureRestartsNode()
-                && found.size() == PluginChange.startedBy(plan).size() * plan.nodes().size()
-                && !plan.fails();
+                repair ->
+                        files.merge(
+                                List.of(series.last().plan().id(), repair.nodes()),
+                                ProgramFiles.of(repair, trials(repair)),
+                                ProgramFiles::then));
     }
 
     /// Returns true if a plan advises against itself, because a build that it starts is known to fail or has failed lately. For a

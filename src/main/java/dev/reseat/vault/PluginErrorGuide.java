@@ -3,10 +3,12 @@ package dev.reseat.vault;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginProgram;
 import dev.reseat.vault.traits.Product;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -69,6 +71,8 @@ public final class PluginErrorGuide {
     private enum Fault {
         /// The node has no file, or not the right one.
         LACKS_PROGRAM,
+        /// The file has another sum than the catalog.
+        OTHER_SUM,
         /// The program has started, and reports a trouble of its own.
         PLUGINS_OWN,
         /// The error is about the node, and says nothing about the plugin.
@@ -154,10 +158,11 @@ public final class PluginErrorGuide {
                             "Run ldd on {path} there to see which. A static build (CGO_ENABLED=0) needs none."),
                     // hashicorp/vault#20286; seen on OpenBao 2.6.2 and 2.7.2
                     new Known(
-                            "checksums did not match",
-                            "The file on that node isn’t the one that is registered.",
-                            "Compare the sha256sum of {path} with the catalog, and put the registered build there.{pods}"
-                                    + " For a new build, New version… or reseat register has the steps. The catalog needs the sum of the program, not of its archive."),
+                                    "checksums did not match",
+                                    "The file on that node isn’t the one that is registered.",
+                                    "Compare the sha256sum of {path} with the catalog, and put the registered build there.{pods}"
+                                            + " For a new build, New version… or reseat register has the steps. The catalog needs the sum of the program, not of its archive.")
+                            .is(Fault.OTHER_SUM),
                     // seen on OpenBao 2.6.1
                     new Known(
                                     "exec format error",
@@ -384,6 +389,22 @@ public final class PluginErrorGuide {
     /// Returns true if the cure is to copy the program to the node.
     public static boolean lacksProgram(String words) {
         return is(Fault.LACKS_PROGRAM, words);
+    }
+
+    /// Returns true if the program's own file is missing, and not one that it needs.
+    public static boolean fileMissing(String words) {
+        return lacksProgram(words) && PluginProgram.missing(words);
+    }
+
+    /// Returns true if the cure is the very file that the catalog names, and not another build.
+    public static boolean needsRegisteredFile(String words) {
+        return fileMissing(words) || is(Fault.OTHER_SUM, words);
+    }
+
+    /// Finds the part of a server's words that names a known cause.
+    public static Optional<MatchResult> causeIn(String words) {
+        return known(words, Request.RELOAD)
+                .flatMap(k -> k.text().matcher(words).results().findFirst());
     }
 
     /// Returns true if the words may come from a program that has started. Unknown words may.

@@ -16,6 +16,7 @@ import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -179,7 +180,14 @@ public final class WayBack {
                 }
             }
         }
-        for (ReloadEvent.DownMount d : series.last().otherMounts().down()) {
+        List<ReloadEvent.DownMount> down = new ArrayList<>(series.last().otherMounts().down());
+        Set<MountPath> own =
+                moved(series).stream().map(PlannedMount::path).collect(Collectors.toSet());
+        series.last().checkedAgain().stream()
+                .flatMap(check -> check.down().stream())
+                .filter(d -> !own.contains(d.mount().path()))
+                .forEach(down::add);
+        for (ReloadEvent.DownMount d : down) {
             if (!d.mount().namespace().equals(plan.origin().namespace())) {
                 continue;
             }
@@ -231,7 +239,7 @@ public final class WayBack {
         PluginBuild running = mount.running();
         String set =
                 catalog.resolved(mount.path().type(), mount.plugin(), mount.configuredVersion());
-        return running != null && !running.version().equals(set)
+        return running != null && !running.blank() && !running.version().equals(set)
                 ? running
                 : replaced.get(new Start(mount.plugin(), set));
     }

@@ -36,6 +36,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -62,6 +63,8 @@ public final class CheckAgain {
 
     /// Mounts whose probes had no result, by node and reason.
     private final Map<String, Set<String>> silent = new ConcurrentHashMap<>();
+
+    private final Set<DownMount.Key> probed = ConcurrentHashMap.newKeySet();
 
     /// Number of probes with a result.
     private final AtomicInteger looked = new AtomicInteger();
@@ -140,6 +143,9 @@ public final class CheckAgain {
             tasks.add(() -> probeOtherMounts(otherMounts, nodes.getFirst(), threads));
         }
         recorder.perform(threads, tasks);
+        if (!down.isEmpty()) {
+            probeRest(listed, threads);
+        }
         if (activeOnly() && !nodes.isEmpty()) {
             // Another active node has started every mount by itself.
             down.values().removeIf(d -> !d.node().equals(nodes.getFirst().name()));
@@ -166,6 +172,35 @@ public final class CheckAgain {
         }
         recorder.record(
                 (n, at) -> new ReloadEvent.CheckedAgain(n, at, looked.get(), found, gaps, faults));
+    }
+
+    /// Probes all other external mounts, because what has taken one down may have hit more.
+    private void probeRest(List<Node> listed, Executor threads) {
+        Set<MountLocation> mounts = new TreeSet<>();
+        cluster.readExternalMounts().rows().forEach(row -> mounts.add(row.mount()));
+        down.keySet().forEach(key -> mounts.add(key.mount()));
+        List<Runnable> tasks = new ArrayList<>();
+        for (Node node : listed) {
+            if (node.failure().isEmpty()
+                    && !node.seal().closed()
+                    && (activeOnly() ? node.active() : node.way() == Node.Way.OWN)) {
+                List<MountLocation> rest =
+                        mounts.stream()
+                                .filter(m -> !probed.contains(new DownMount.Key(m, node.name())))
+                                .filter(m -> !recorder.run().otherMounts().wasDown(m, node.name()))
+                                .toList();
+                tasks.add(() ->
+                        new ProbeRound(cluster, clock, threads)
+                                .each(
+                                        rest,
+                                        node.name(),
+                                        untold,
+                                        (at, mount) ->
+                                                probeOtherMount(
+                                                        at, mount, node.name(), node.asked())));
+            }
+        }
+        recorder.perform(threads, tasks);
     }
 
     private List<String> unconfirmedSoFar() {
@@ -388,6 +423,7 @@ public final class CheckAgain {
     }
 
     private Probe probe(Cluster at, MountLocation mount, String node, NodeAddress address) {
+        probed.add(new DownMount.Key(mount, node));
         Probe probe = new RateLimit(clock).probe(() -> at.probe(address, mount.path()));
         String name = mount.seenFrom(recorder.run().plan().origin().namespace());
         if (!(probe instanceof Probe.CannotTell)) {

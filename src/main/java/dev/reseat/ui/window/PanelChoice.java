@@ -84,7 +84,9 @@ final class PanelChoice {
                 || !view.progress().notRecorded().isEmpty()
                 || reload.nextSteps()
                         .recommendation(view.run())
-                        .filter(best -> !(best instanceof Recommendation.Nothing))
+                        .filter(best ->
+                                best instanceof Recommendation.Plan
+                                        || best instanceof Recommendation.Check)
                         .isPresent();
     }
 }

@@ -63,6 +63,14 @@ class CheckAgainTest {
     }
 
     @Test
+    void aMountThatHasGoneDownMakesItProbeThoseOutsideThePlan() throws Exception {
+        ReloadRun run = stage.run(cluster, plan);
+        cluster.external(Example.external(Example.running("bao-1", "", "near/", Plans.NEW)))
+                .probes((node, _, _) -> node.equals("bao-1") ? DOWN : SERVES);
+        assertEquals("down: docs-0/ on bao-1, near/ on bao-1", words(stage.again(run, cluster)));
+    }
+
+    @Test
     void whatIsStillDownIsNamed() throws Exception {
         ReloadRun run = failedAtOneNode();
 

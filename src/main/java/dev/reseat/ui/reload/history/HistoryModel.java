@@ -77,6 +77,7 @@ public final class HistoryModel implements OpenedRun {
 
     /// Opens a run, reading it in the background. A later call replaces an earlier one. This window's own run opens as the
     /// current run instead.
+    @Override
     public void open(RunId run) {
         if (current.get().filter(run::equals).isPresent()) {
             now();

@@ -1,5 +1,6 @@
 package dev.reseat.ui.reload.model;
 
+import dev.reseat.reload.RunId;
 import dev.reseat.ui.state.RunView;
 import java.util.Optional;
 import javafx.beans.value.ObservableValue;
@@ -16,6 +17,8 @@ public interface OpenedRun {
 
     /// Adds what a later check found.
     void show(RunView later);
+
+    void open(RunId run);
 
     void list();
 

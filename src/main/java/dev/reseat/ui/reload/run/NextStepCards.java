@@ -2,6 +2,7 @@ package dev.reseat.ui.reload.run;
 
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.RunId;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextConnectionMove;
 import dev.reseat.reload.advice.NextStep;
@@ -63,6 +64,16 @@ final class NextStepCards {
             card = card.with(TextLine.muted(now.known() ? "" : Messages.text("past.note")));
             card = card.with(lines(next.beforeCheck(), check));
         }
+        if (next.best() instanceof Recommendation.Later(RunId later)) {
+            card =
+                    card.with(
+                            TextLine.plain(
+                                    "",
+                                    Action.plain(
+                                            "run-later",
+                                            Messages.text("run.later"),
+                                            () -> actions.open().accept(later))));
+        }
         Optional<Offer> best = next.recommended();
         card = best.isEmpty() ? card : card.with(lines(best.get().before(), button(best.get())));
         List<Card> cards = new ArrayList<>(List.of(card));
@@ -122,13 +133,17 @@ final class NextStepCards {
                 manual.lacking().isEmpty()
                         ? Optional.empty()
                         : actions.copying().apply(manual.lacking());
+        String text = manual.text();
         if (!manual.command().isEmpty()) {
             String label = Messages.text("reload.check.copy");
             action = Optional.of(Action.copyButton("run-copy-check", label, manual.command()));
         } else if (action.isEmpty()) {
             action = manual.program().map(NextStepCards::copyChecksum);
+            if (action.isPresent() && !manual.lacking().isEmpty()) {
+                text += " " + Messages.text("run.copy.sum.why");
+            }
         }
-        return TextLine.step(manual.text(), action.stream().toArray(Action[]::new));
+        return TextLine.step(text, action.stream().toArray(Action[]::new));
     }
 
     private static Action copyChecksum(PluginBuild build) {

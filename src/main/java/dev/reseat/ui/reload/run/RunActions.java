@@ -1,5 +1,6 @@
 package dev.reseat.ui.reload.run;
 
+import dev.reseat.reload.RunId;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.vault.address.Namespace;
@@ -16,4 +17,5 @@ record RunActions(
         Consumer<FollowUp> follow,
         Runnable checkAgain,
         Consumer<Namespace> go,
+        Consumer<RunId> open,
         Function<List<String>, Optional<Action>> copying) {}

@@ -95,7 +95,9 @@ public final class RunPage extends VBox {
             ObservableValue<Boolean> elsewhere) {
         this.model = model;
         this.opened = opened;
-        this.actions = new RunActions(this::follow, this::checkAgain, host::go, host::copying);
+        this.actions =
+                new RunActions(
+                        this::follow, this::checkAgain, host::go, opened::open, host::copying);
         this.zone = model.clock().getZone();
         facts.setId("reload-run-scope");
         Visibility.whileNotEmpty(facts);
@@ -192,7 +194,7 @@ public final class RunPage extends VBox {
             return;
         }
         RunCards page = new RunCards(shown, zone, actions);
-        headline.show(page.headline(), shown.names());
+        headline.show(WiderDamage.headline(shown).orElseGet(page::headline), shown.names());
         showFacts();
         showWaiting();
         int node = showNodes(shown);

@@ -10,9 +10,11 @@ import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.answer.Probe;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.stream.Stream;
 
 /// Quotes what servers, plugins and logs have said about a run: the cause in sight, and everything under *Details*. Pure.
@@ -69,13 +71,28 @@ final class RunQuotes {
         };
     }
 
-    /// Leaves out the middle, because a server puts the cause at the end of its message.
-    private static String shortened(String text) {
-        return text.codePointCount(0, text.length()) <= LONGEST
-                ? text
-                : text.substring(0, text.offsetByCodePoints(0, LONGEST / 4))
-                        + " … "
-                        + text.substring(text.offsetByCodePoints(text.length(), -LONGEST * 3 / 4));
+    /// Keeps a known cause. Otherwise leaves out the middle, because a server puts the cause at the end of its message.
+    static String shortened(String text) {
+        if (text.codePointCount(0, text.length()) <= LONGEST) {
+            return text;
+        }
+        int tail = text.offsetByCodePoints(text.length(), -LONGEST * 3 / 4);
+        Optional<MatchResult> known = PluginErrorGuide.causeIn(text);
+        if (known.isEmpty()) {
+            return text.substring(0, text.offsetByCodePoints(0, LONGEST / 4))
+                    + " … "
+                    + text.substring(tail);
+        }
+        int start = known.get().start();
+        if (start >= tail) {
+            return "… "
+                    + text.substring(Math.min(start, Math.max(tail, text.indexOf(' ', tail) + 1)));
+        }
+        int limit = text.offsetByCodePoints(start, LONGEST * 3 / 4);
+        int end = Math.max(known.get().end(), text.lastIndexOf(' ', limit));
+        return (start > 0 ? "… " : "")
+                + text.substring(start, end)
+                + (end < text.length() ? " …" : "");
     }
 
     List<Card> details() {

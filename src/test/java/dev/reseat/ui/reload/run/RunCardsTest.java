@@ -73,6 +73,7 @@ public class RunCardsTest {
                                             + (step instanceof NextStep s ? s.mounts() : step)),
                     () -> done.add("check"),
                     namespace -> done.add("go to " + namespace.label()),
+                    run -> done.add("open " + run.value()),
                     this::copying);
 
     private Optional<Action> copying(List<String> nodes) {
@@ -193,7 +194,7 @@ public class RunCardsTest {
                 bao-3 couldn’t start corp-sso v0.9.2.
                 route entry found, but backend is nil
 
-                1. Copy the corp-sso v0.9.2 program to the plugin directory of bao-3. If it is there, read the server log.
+                1. Copy the corp-sso v0.9.2 program to the plugin directory of bao-3. If it is there, read the server log. Check its sha256.
                 2. Reload 4 mounts on bao-3…
 
                 Or:

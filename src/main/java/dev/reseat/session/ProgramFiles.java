@@ -1,0 +1,38 @@
+package dev.reseat.session;
+
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.plan.PluginChange;
+import dev.reseat.reload.rehearsal.RehearsalResult;
+import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
+import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
+import java.util.List;
+import java.util.Optional;
+
+/// The nodes' answers about the files that a repair starts.
+///
+/// @param present true if each node has shown that it has them
+/// @param missed the words of a node that lacks one, or that lacked one at an earlier question after the same run
+record ProgramFiles(boolean present, Optional<String> missed) {
+    static final ProgramFiles UNKNOWN = new ProgramFiles(false, Optional.empty());
+
+    static ProgramFiles of(ReloadPlan plan, List<Trial> found) {
+        // only the servers with this hazard tell of a missing file
+        boolean present =
+                plan.traits().hazards().failureRestartsNode()
+                        && found.size() == PluginChange.startedBy(plan).size() * plan.nodes().size()
+                        && found.stream()
+                                .noneMatch(t -> t.outcome() instanceof RehearsalResult.CannotTell)
+                        && !plan.fails();
+        return new ProgramFiles(
+                present,
+                found.stream()
+                        .map(Trial::outcome)
+                        .filter(Missing.class::isInstance)
+                        .map(outcome -> ((Missing) outcome).words())
+                        .findFirst());
+    }
+
+    ProgramFiles then(ProgramFiles later) {
+        return new ProgramFiles(later.present, later.missed.or(() -> missed));
+    }
+}
