@@ -4,10 +4,12 @@ import dev.reseat.app.system.Preload;
 import dev.reseat.app.system.StartFailure;
 import dev.reseat.cli.Commands;
 import dev.reseat.cli.Help;
+import dev.reseat.cli.PathOption;
 import dev.reseat.cli.SimilarNames;
 import dev.reseat.profile.Defaults;
 import dev.reseat.session.ExitCode;
 import dev.reseat.tunnel.AskPassProgram;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -102,7 +104,8 @@ public final class Main {
     /// Parses the options. Returns null if the answer has already been printed.
     private static @Nullable Options read(String[] args) {
         Options options = new Options();
-        CommandLine commandLine = new CommandLine(options);
+        CommandLine commandLine =
+                new CommandLine(options).registerConverter(Path.class, new PathOption());
         commandLine.setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF));
         try {
             CommandLine.ParseResult parsed = commandLine.parseArgs(args);

@@ -1,6 +1,7 @@
 package dev.reseat.cli;
 
 import dev.reseat.session.ExitCode;
+import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine;
 
@@ -22,7 +23,10 @@ public final class Commands {
                     case "history" -> new HistoryCommand();
                     default -> throw new IllegalArgumentException("no command: " + name);
                 };
-        CommandLine line = new CommandLine(command).setExpandAtFiles(false);
+        CommandLine line =
+                new CommandLine(command)
+                        .setExpandAtFiles(false)
+                        .registerConverter(Path.class, new PathOption());
         if (!(command instanceof HistoryCommand)) {
             Help.addEnvironment(line);
         }

@@ -10,6 +10,7 @@ import dev.reseat.reload.journal.Journal.Summary;
 import dev.reseat.reload.journal.TouchedItem;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Site;
 import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.plugins.PluginBuild;
 import java.sql.Connection;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteErrorCode;
+import tools.jackson.databind.JsonNode;
 
 /// Runs all SQL of the journal. Used only on the journal's own thread.
 final class JournalFile implements AutoCloseable {
@@ -70,10 +72,11 @@ final class JournalFile implements AutoCloseable {
                     + DETAIL
                     + PLANNED
                     + """
+                    , json_extract(plan, '$.origin.clusterId', '$.origin.cluster', '$.origin.kubernetes', '$.origin.nodeAddresses') AS site
                     FROM touched AS t JOIN run ON ordinal = t.run JOIN summary AS s ON s.run = t.run
                     WHERE kind = ? AND t.address = ? AND t.namespace = ? AND name = ?
                       AND coalesce(json_extract(plan, '$.origin.kubernetes.context'), '') = ?
-                    ORDER BY t.run DESC LIMIT ?\
+                    ORDER BY t.run DESC\
                     """;
 
     private final Connection connection;
@@ -221,16 +224,21 @@ final class JournalFile implements AutoCloseable {
         return query(RECENT, JournalFile::summary, Math.max(0, limit));
     }
 
-    List<Summary> touching(TouchedItem key, int limit) throws SQLException {
-        return query(
-                TOUCHING,
-                JournalFile::summary,
-                key.kind(),
-                key.address(),
-                key.namespace(),
-                key.name(),
-                key.context(),
-                Math.max(0, limit));
+    /// One address can lead to several clusters in turn, so only the runs of this one count for the limit.
+    List<Summary> touching(TouchedItem key, Site site, int limit) throws SQLException {
+        List<Summary> found = new ArrayList<>();
+        try (PreparedStatement sql = connection.prepareStatement(TOUCHING)) {
+            bind(sql, key.kind(), key.address(), key.namespace(), key.name(), key.context());
+            try (ResultSet row = sql.executeQuery()) {
+                while (found.size() < limit && row.next()) {
+                    JsonNode origin = StoredJson.plain().readTree(row.getString("site"));
+                    if (Outlines.site(origin, key.address()).isSameCluster(site)) {
+                        found.add(summary(row));
+                    }
+                }
+            }
+        }
+        return found;
     }
 
     String revision() throws SQLException {

@@ -88,7 +88,8 @@ final class Outlines {
         return first;
     }
 
-    private static Site site(JsonNode parts, String address) {
+    /// @param parts begin with the cluster's ID, its name, its place in Kubernetes and the addresses of its nodes
+    static Site site(JsonNode parts, String address) {
         JsonNode pods = parts.path(2);
         String place =
                 pods.isObject()

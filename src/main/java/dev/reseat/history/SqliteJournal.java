@@ -11,6 +11,7 @@ import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.journal.TouchedItem;
 import dev.reseat.text.TextFile;
+import dev.reseat.vault.address.Site;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -167,8 +168,8 @@ public final class SqliteJournal implements Journal {
     }
 
     @Override
-    public List<Summary> touching(TouchedItem what, int limit) throws JournalException {
-        return call(file -> file.touching(what, limit));
+    public List<Summary> touching(TouchedItem what, Site site, int limit) throws JournalException {
+        return call(file -> file.touching(what, site, limit));
     }
 
     @Override

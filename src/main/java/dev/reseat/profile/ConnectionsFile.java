@@ -4,6 +4,7 @@ import dev.reseat.profile.json.JsonFields;
 import dev.reseat.profile.json.JsonFile;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,13 +38,17 @@ public final class ConnectionsFile {
                         .map(f -> f.renamed(JsonConnections::usual))
                         .toList();
         unread.forEach(trouble);
+        String cure =
+                Files.exists(path)
+                        ? "Repair or remove the file, and start Reseat again."
+                        : "Get access to its folder, or name another one with --data DIR.";
         return new ConnectionsFile(
                 file,
                 stored,
                 unread.isEmpty()
                         ? ""
-                        : "Reseat can’t read %s, so it can’t tell whether you marked this cluster as production or read-only. Repair or remove the file, and start Reseat again."
-                                .formatted(path));
+                        : "Reseat can’t read %s, so it can’t tell whether you marked this cluster as production or read-only. %s"
+                                .formatted(path, cure));
     }
 
     /// Returns why no cluster may be changed, as sentences. Empty if the file was read, or doesn't exist.

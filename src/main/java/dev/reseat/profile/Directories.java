@@ -8,6 +8,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Folders for settings and data: the system's usual ones, or one that the user has chosen.
@@ -26,6 +27,16 @@ public record Directories(Path home, Path settings, Path state) {
     /// @param account the property `user.home`
     public static Directories of(
             @Nullable Path given, String system, Map<String, String> environment, Path account) {
+        return of(given, system, environment, account, Directories::isClosedHomeOfAnother);
+    }
+
+    /// @param foreign returns true for a home that can't hold this user's settings
+    static Directories of(
+            @Nullable Path given,
+            String system,
+            Map<String, String> environment,
+            Path account,
+            Predicate<Path> foreign) {
         Path home = ownHome(account.toString(), environment);
         String os = system.toLowerCase(Locale.ROOT);
         // Unlike Java, the CLIs use HOME, even on Windows.
@@ -47,10 +58,24 @@ public record Directories(Path home, Path settings, Path state) {
             Path support = home.resolve("Library/Application Support/reseat");
             return new Directories(clis, support, support);
         }
+        Path settings = folder(environment, "XDG_CONFIG_HOME", home.resolve(".config"));
+        if (settings.startsWith(home) && foreign.test(home)) {
+            settings = NO_HOME.resolve("reseat");
+        }
         return new Directories(
                 clis,
-                folder(environment, "XDG_CONFIG_HOME", home.resolve(".config")),
+                settings,
                 folder(environment, "XDG_STATE_HOME", home.resolve(".local/state")));
+    }
+
+    /// A job can inherit the home of whoever started it. Its own user may have no name, so the process tells who that is.
+    private static boolean isClosedHomeOfAnother(Path home) {
+        try {
+            return !Files.isExecutable(home)
+                    && !Files.getOwner(home).equals(Files.getOwner(Path.of("/proc/self")));
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     /// Returns the home for Reseat's own files. Java calls it `?` if the system doesn't list the user, as in containers.

@@ -379,8 +379,9 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     }
 
     @Override
-    public List<Journal.Summary> touching(TouchedItem what, int limit) throws JournalException {
-        return journal().touching(what, limit);
+    public List<Journal.Summary> touching(TouchedItem what, Site site, int limit)
+            throws JournalException {
+        return journal().touching(what, site, limit);
     }
 
     @Override

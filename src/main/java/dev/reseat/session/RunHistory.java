@@ -20,8 +20,8 @@ public interface RunHistory {
     /// Lists the newest runs on any cluster, newest first.
     List<Journal.Summary> recent(int limit) throws JournalException;
 
-    /// Lists the newest runs that touched an item, newest first.
-    List<Journal.Summary> touching(TouchedItem what, int limit) throws JournalException;
+    /// Lists the newest runs that touched an item of this cluster, newest first.
+    List<Journal.Summary> touching(TouchedItem what, Site site, int limit) throws JournalException;
 
     /// Reads a complete run; empty if the journal no longer has it.
     Optional<Journal.Stored> read(RunId run) throws JournalException;

@@ -8,6 +8,7 @@ import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.journal.ReportFormat;
 import dev.reseat.reload.journal.TouchedItem;
 import dev.reseat.session.RunHistory;
+import dev.reseat.vault.address.Site;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -138,7 +139,8 @@ public final class FakePast implements RunHistory {
     }
 
     @Override
-    public List<Journal.Summary> touching(TouchedItem what, int limit) throws JournalException {
+    public List<Journal.Summary> touching(TouchedItem what, Site site, int limit)
+            throws JournalException {
         asked.add(what);
         trip();
         return runs.stream().limit(limit).toList();

@@ -8,6 +8,7 @@ import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.Journal.Summary;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.journal.TouchedItem;
+import dev.reseat.vault.address.Site;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,7 +133,7 @@ public final class MemoryJournal implements Journal {
     }
 
     @Override
-    public List<Summary> touching(TouchedItem what, int limit) {
+    public List<Summary> touching(TouchedItem what, Site site, int limit) {
         return List.of();
     }
 

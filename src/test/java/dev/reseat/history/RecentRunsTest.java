@@ -88,7 +88,10 @@ class RecentRunsTest {
                             .toList());
             assertEquals(
                     List.of(Journal.Where.of(prod)),
-                    journal.touching(TouchedItem.by(prod).iterator().next(), 1).stream()
+                    journal
+                            .touching(
+                                    TouchedItem.by(prod).iterator().next(), prod.origin().site(), 1)
+                            .stream()
                             .map(Journal.Summary::where)
                             .toList());
         }
@@ -154,6 +157,7 @@ class RecentRunsTest {
                     journal.touching(
                             TouchedItem.mount(
                                     WHERE.address(), WHERE.namespace(), MountPath.secret("hello")),
+                            Samples.plan(Samples.RUN).origin().site(),
                             10));
             JournalException e =
                     assertThrows(

@@ -45,7 +45,9 @@ class RunIndexTest {
     }
 
     private static List<String> found(Journal journal, TouchedItem what) throws JournalException {
-        return journal.touching(what, 10).stream().map(s -> s.run().value()).toList();
+        return journal.touching(what, Samples.plan(Samples.RUN).origin().site(), 10).stream()
+                .map(s -> s.run().value())
+                .toList();
     }
 
     @Test
@@ -57,7 +59,11 @@ class RunIndexTest {
             for (TouchedItem t : things) {
                 assertEquals(List.of(Samples.LATER, Samples.RUN), found(journal, t), t::toString);
             }
-            assertEquals(1, journal.touching(things.getFirst(), 1).size());
+            assertEquals(
+                    1,
+                    journal.touching(
+                                    things.getFirst(), Samples.plan(Samples.RUN).origin().site(), 1)
+                            .size());
         }
     }
 
@@ -157,5 +163,44 @@ class RunIndexTest {
             Duration took = Duration.between(start, Instant.now());
             assertTrue(took.compareTo(Duration.ofSeconds(10)) < 0, took::toString);
         }
+    }
+
+    @Test
+    void runsOfAnotherClusterAtTheSameAddressAreLeftOut() throws Exception {
+        ReloadPlan staging = on("staging", Samples.RUN);
+        ReloadPlan production = on("production", Samples.LATER);
+        TouchedItem mount = TouchedItem.by(staging).iterator().next();
+        try (SqliteJournal journal = place.open()) {
+            journal.begin(staging).close();
+            journal.begin(production).close();
+            for (ReloadPlan plan : List.of(staging, production)) {
+                assertEquals(
+                        plan.id(),
+                        journal.touching(mount, plan.origin().site(), 1).getFirst().run());
+                assertEquals(1, journal.touching(mount, plan.origin().site(), 10).size());
+            }
+        }
+    }
+
+    private static ReloadPlan on(String clusterId, String run) {
+        ReloadPlan plan = Samples.plan(run);
+        ReloadPlan.Origin o = plan.origin();
+        return plan.with(
+                new ReloadPlan.Origin(
+                        o.madeAt(),
+                        o.connection(),
+                        o.address(),
+                        "",
+                        o.namespace(),
+                        o.traits(),
+                        "",
+                        "",
+                        "",
+                        null,
+                        clusterId,
+                        "",
+                        List.of()),
+                plan.interrupted(),
+                plan.checks());
     }
 }

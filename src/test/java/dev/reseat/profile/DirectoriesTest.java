@@ -1,6 +1,7 @@
 package dev.reseat.profile;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -100,5 +101,25 @@ class DirectoriesTest {
         assertEquals(
                 "rwx------",
                 PosixFilePermissions.toString(Files.getPosixFilePermissions(d.state())));
+    }
+
+    @Test
+    void theClosedHomeOfAnotherUserHasNoSettingsOfThisOne(@TempDir Path top) {
+        Path closed = top.resolve("other");
+        Map<String, String> job = Map.of("XDG_STATE_HOME", top.toString());
+
+        Directories folders = Directories.of(null, "Linux", job, closed, closed::equals);
+
+        assertFalse(folders.connectionsFile().startsWith(closed));
+        assertEquals("", ConnectionsFile.read(folders.connectionsFile(), _ -> {}).unmarked());
+        assertEquals(top.resolve("reseat"), folders.state());
+        assertTrue(
+                Directories.of(null, "Linux", job, closed, _ -> false)
+                        .settings()
+                        .startsWith(closed));
+        Map<String, String> named = Map.of("XDG_CONFIG_HOME", top.toString());
+        assertEquals(
+                top.resolve("reseat"),
+                Directories.of(null, "Linux", named, closed, closed::equals).settings());
     }
 }

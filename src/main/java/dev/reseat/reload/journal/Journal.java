@@ -34,7 +34,7 @@ public interface Journal extends AutoCloseable {
     List<Summary> recent(int limit) throws JournalException;
 
     /// Lists the runs that touched an item, newest first.
-    List<Summary> touching(TouchedItem what, int limit) throws JournalException;
+    List<Summary> touching(TouchedItem what, Site site, int limit) throws JournalException;
 
     /// Returns a text that changes whenever any process begins, continues or ends a run. Costs the same for any number of ended runs.
     String revision() throws JournalException;

@@ -17,6 +17,7 @@ import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.VerdictBadge;
 import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Site;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import java.util.List;
@@ -32,6 +33,9 @@ final class MountHistory extends BackgroundQuery<MountHistory.Result> {
 
     private static final System.Logger LOG = System.getLogger(MountHistory.class.getName());
 
+    /// An item of one cluster.
+    record Query(TouchedItem item, Site site) {}
+
     /// The content read from the journal.
     ///
     /// @param what the item; empty if none is shown
@@ -39,14 +43,14 @@ final class MountHistory extends BackgroundQuery<MountHistory.Result> {
     /// @param trouble why the journal can't be read, as a sentence; empty if it can
     /// @param ranWell builds with which a mount worked, the newest first
     record Result(
-            Optional<TouchedItem> what,
+            Optional<Query> what,
             boolean read,
             List<Journal.Summary> runs,
             String trouble,
             List<PluginBuild> ranWell) {
         static final Result NOTHING = unread(Optional.empty());
 
-        static Result unread(Optional<TouchedItem> what) {
+        static Result unread(Optional<Query> what) {
             return new Result(what, false, List.of(), "", List.of());
         }
 
@@ -88,8 +92,7 @@ final class MountHistory extends BackgroundQuery<MountHistory.Result> {
     /// Returns the journal query for an item on the connected cluster.
     ///
     /// @param node the address of the open node; empty if the cluster has none there
-    static Optional<TouchedItem> query(
-            DetailsTarget opened, Connection on, Optional<NodeAddress> node) {
+    static Optional<Query> query(DetailsTarget opened, Connection on, Optional<NodeAddress> node) {
         String address = on.address().value();
         Optional<TouchedItem> item =
                 switch (opened) {
@@ -100,13 +103,14 @@ final class MountHistory extends BackgroundQuery<MountHistory.Result> {
                             Optional.of(TouchedItem.plugin(address, p.type(), p.name()));
                     case DetailsTarget.OfNode _ -> node.map(n -> TouchedItem.node(address, n));
                 };
-        return item.map(each -> each.in(on.where().context()));
+        return item.map(each -> new Query(each.in(on.where().context()), on.site()));
     }
 
-    private Result read(TouchedItem what) {
+    private Result read(Query what) {
         try {
-            List<Journal.Summary> runs = services.history().touching(what, MOST);
-            return new Result(Optional.of(what), true, runs, "", ranWell(what, runs));
+            List<Journal.Summary> runs =
+                    services.history().touching(what.item(), what.site(), MOST);
+            return new Result(Optional.of(what), true, runs, "", ranWell(what.item(), runs));
         } catch (JournalException e) {
             LOG.log(System.Logger.Level.WARNING, "the journal could not be asked", e);
             String trouble = Messages.text("past.trouble", String.valueOf(e.getMessage()));
@@ -125,7 +129,7 @@ final class MountHistory extends BackgroundQuery<MountHistory.Result> {
     }
 
     /// Shows the runs of an item, reading them if it is another one. An empty item clears the list.
-    void show(Optional<TouchedItem> what) {
+    void show(Optional<Query> what) {
         if (!what.equals(get().what())) {
             set(Result.unread(what));
             again();
