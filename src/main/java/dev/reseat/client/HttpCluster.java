@@ -11,6 +11,7 @@ import dev.reseat.client.logs.LogStreams;
 import dev.reseat.client.nodes.MountTableNode;
 import dev.reseat.client.nodes.NodesReader;
 import dev.reseat.client.read.AllNamespacesReader;
+import dev.reseat.client.read.BalancedProbe;
 import dev.reseat.client.read.Caches;
 import dev.reseat.client.read.DatabaseReader;
 import dev.reseat.client.read.ExternalMountsReader;
@@ -65,6 +66,7 @@ import dev.reseat.vault.snapshot.NamespaceTree;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.TokenFacts;
 import dev.reseat.vault.traits.ServerTraits;
+import dev.reseat.vault.traits.ServerVersion;
 import dev.reseat.vault.traits.TraitsTable;
 import java.io.IOException;
 import java.time.Duration;
@@ -197,9 +199,11 @@ public final class HttpCluster implements Cluster {
         nodes.checkOwnCluster();
         SnapshotReader reader = new SnapshotReader(connection, traits, clock, nodes, revived);
         Optional<Token> used = connection.client().token();
+        ServerVersion assumed = traits().version();
         reader.read(partly, caches, timed);
-        if (!connection.client().token().equals(used)) {
-            // The server may have refused the lists to the old token.
+        boolean otherRules = !assumed.hidden() && !assumed.equals(traits().version());
+        if (otherRules || !connection.client().token().equals(used)) {
+            // The lists were read by a standby's version, or refused to the old token.
             reader.read(partly, caches, timed);
         }
     }
@@ -329,7 +333,9 @@ public final class HttpCluster implements Cluster {
         return nodes.health()
                 .at(
                         node,
-                        () -> prober.probe(node, new MountLocation(namespace(), mount)),
+                        () ->
+                                new BalancedProbe(connection, nodes, prober)
+                                        .probe(node, new MountLocation(namespace(), mount)),
                         why -> Probe.CannotTell.of(why));
     }
 

@@ -40,8 +40,9 @@ public record PlannedNode(
 
     /// Returns true for the same node, also if another address leads to it by now. One address can lead to different nodes in turn.
     public boolean is(Node node) {
+        boolean ownAddress = node.way() == Node.Way.OWN || node.way() == Node.Way.NONE;
         return name.equals(node.name())
-                || (name.equals(asked.value()) && asked.equals(node.asked()));
+                || (name.equals(asked.value()) && asked.equals(node.asked()) && ownAddress);
     }
 
     /// Returns true for a standby of which only the address is known.

@@ -301,6 +301,8 @@ class HttpClusterTest {
     }
 
     private Catalog enterpriseCatalog() {
+        // The recorded nodes run another version.
+        played.deny("sys/ha-status");
         return PlayedCluster.last(
                         played.cluster(Namespace.ROOT, Product.VAULT_ENTERPRISE, "1.19.2"))
                 .catalog()

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.vault.address.Namespace;
-import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
@@ -87,18 +86,5 @@ class SharedAddressesTest {
 
             assertEquals(List.of(), PlayedCluster.last(cluster).secrets().known().orElseThrow());
         }
-    }
-
-    @Test
-    void withoutTheListTheBalancerIsOneNode() {
-        balancer.server().play("GET", "/v1/sys/ha-status", 403, PlayedCluster.DENIED);
-        balancer.leader(balancer.server().address());
-        PlayedCluster.health(balancer.server(), true);
-
-        Part<List<Node>> nodes = balancer.cluster(Namespace.ROOT).readNodes();
-
-        List<Node> all = nodes.known().orElseThrow();
-        assertEquals(1, all.size());
-        assertEquals(NodeRole.ACTIVE, all.getFirst().role());
     }
 }

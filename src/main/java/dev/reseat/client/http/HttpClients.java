@@ -152,14 +152,16 @@ public record HttpClients(
         return new HttpClients(network, heard, list, probe, reload);
     }
 
-    /// Returns these clients with a new connection for each single read, so that a load balancer can choose another node.
+    /// Returns these clients with a new connection for each single read and probe, so that a load balancer can choose another node.
     HttpClients unpooled() {
-        OkHttpClient fresh =
-                single.newBuilder()
-                        .protocols(List.of(Protocol.HTTP_1_1))
-                        .connectionPool(new ConnectionPool(0, 1, TimeUnit.SECONDS))
-                        .build();
-        return new HttpClients(network, fresh, list, probe, reload);
+        return new HttpClients(network, unpooled(single), list, unpooled(probe), reload);
+    }
+
+    private static OkHttpClient unpooled(OkHttpClient pooled) {
+        return pooled.newBuilder()
+                .protocols(List.of(Protocol.HTTP_1_1))
+                .connectionPool(new ConnectionPool(0, 1, TimeUnit.SECONDS))
+                .build();
     }
 
     public void closeIdle() {

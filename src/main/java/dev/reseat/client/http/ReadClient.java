@@ -31,6 +31,10 @@ import tools.jackson.databind.node.MissingNode;
 /// follows one redirect between them.
 public final class ReadClient {
     private static final System.Logger LOG = System.getLogger(ReadClient.class.getName());
+
+    /// Connections after which a load balancer has all but surely chosen each of five nodes.
+    public static final int TURNS = 40;
+
     private static final String NODES = "sys/ha-status";
     private static final List<String> STATES =
             List.of(
@@ -379,7 +383,11 @@ public final class ReadClient {
     /// Returns since when a node has been active. Empty if it isn't, or doesn't tell.
     public Optional<Instant> activeSince(NodeAddress node) {
         try {
-            String since = leader(node).json().path("active_time").asString("");
+            JsonNode own =
+                    addresses.relays(node)
+                            ? leaderItself(node).orElse(MissingNode.getInstance())
+                            : leader(node).json();
+            String since = own.path("active_time").asString("");
             return Optional.ofNullable(ReadResponse.instant(since));
         } catch (RequestFailedException _) {
             return Optional.empty();
@@ -405,5 +413,17 @@ public final class ReadClient {
         addresses.mention(new NodeAddress(leader.path("leader_address").asString("")));
         addresses.mention(new NodeAddress(leader.path("leader_cluster_address").asString("")));
         return reply;
+    }
+
+    /// Asks a load balancer for the leader until that answers itself. Empty if only standbys answer.
+    public Optional<JsonNode> leaderItself(NodeAddress balancer) throws RequestFailedException {
+        ReadClient fresh = unpooled();
+        for (int i = 0; i < TURNS; i++) {
+            JsonNode answer = fresh.leader(balancer).json();
+            if (answer.path("is_self").asBoolean(false)) {
+                return Optional.of(answer);
+            }
+        }
+        return Optional.empty();
     }
 }

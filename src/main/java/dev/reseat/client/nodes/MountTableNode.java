@@ -20,7 +20,7 @@ public final class MountTableNode {
     private final TrustedAddresses addresses;
     private final Namespace namespace;
     private final ServerTraits traits;
-    private final Runnable findRoutes;
+    private final NodesReader nodes;
     private @Nullable NodeAddress found;
 
     public MountTableNode(
@@ -28,8 +28,8 @@ public final class MountTableNode {
             TrustedAddresses addresses,
             Namespace namespace,
             ServerTraits traits,
-            Runnable findRoutes) {
-        this.findRoutes = findRoutes;
+            NodesReader nodes) {
+        this.nodes = nodes;
         this.client = client;
         this.addresses = addresses;
         this.namespace = namespace;
@@ -51,7 +51,7 @@ public final class MountTableNode {
             return entry;
         }
         if (addresses.several()) {
-            findRoutes.run();
+            nodes.findRoutes();
         }
         Optional<NodeAddress> own = routeToActive();
         if (own.isEmpty() && client.pods().isPresent()) {
@@ -64,17 +64,22 @@ public final class MountTableNode {
         try {
             JsonNode leader = client.leader(entry).json();
             String address = leader.path("leader_address").asString("");
-            if (leader.path("is_self").asBoolean(false) || address.isEmpty()) {
+            NodeAddress active = new NodeAddress(address);
+            if (address.isEmpty() || active.equals(entry)) {
                 return entry;
             }
-            NodeAddress active = new NodeAddress(address);
+            if (leader.path("is_self").asBoolean(false)
+                    && (addresses.objection(active).isPresent() || !nodes.isBalancer(entry))) {
+                return entry;
+            }
             if (addresses.objection(active).isPresent()
                     && !addresses.unaccepted().contains(active)) {
                 client.learnNodes(entry, namespace);
             }
             boolean leads =
                     addresses.objection(active).isEmpty()
-                            && ServerFacts.role(client.health(active)) == NodeRole.ACTIVE;
+                            && ServerFacts.role(client.health(active)) == NodeRole.ACTIVE
+                            && nodes.activeAcceptsToken(active);
             return leads ? active : entry;
         } catch (RequestFailedException u) {
             return entry;

@@ -10,6 +10,7 @@ import dev.reseat.text.HiddenCharacters;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeRole;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,9 @@ import tools.jackson.databind.JsonNode;
 final class NodeIdentifier {
     /// Connections that have to reach the same node before an address counts as that node's.
     private static final int SAMPLES = 8;
+
+    /// Standbys without a name look alike, so only the active node reveals a load balancer. That takes more samples.
+    private static final int ROUNDS_WITHOUT_NAME = 3;
 
     private final ReadClient client;
     private final Map<NodeAddress, Identity> steady = new ConcurrentHashMap<>();
@@ -77,7 +81,7 @@ final class NodeIdentifier {
 
     /// Asks once. Empty if the server doesn't tell who is active.
     Optional<Identity> at(NodeAddress address) {
-        return ask(client, address);
+        return ask(client, address, true);
     }
 
     /// Asks, and verifies a new answer over several connections. Empty if different nodes answer, or if that isn't known.
@@ -87,17 +91,24 @@ final class NodeIdentifier {
             return told;
         }
         ReadClient fresh = client.unpooled();
-        List<Identity> again =
-                Parallel.each(Collections.nCopies(SAMPLES, address), at -> ask(fresh, at)).stream()
-                        .flatMap(Optional::stream)
-                        .filter(t -> t.leader().equals(told.get().leader()))
-                        .toList();
-        if (again.size() < SAMPLES) {
-            return Optional.empty();
-        }
-        if (again.stream().anyMatch(told.get()::differs)) {
-            balancers.add(address);
-            return Optional.empty();
+        boolean named = !told.get().hostname().isEmpty();
+        int rounds = named || told.get().active() ? 1 : ROUNDS_WITHOUT_NAME;
+        for (int i = 0; i < rounds; i++) {
+            List<Identity> again =
+                    Parallel.each(
+                                    Collections.nCopies(SAMPLES, address),
+                                    at -> ask(fresh, at, named))
+                            .stream()
+                            .flatMap(Optional::stream)
+                            .filter(t -> t.leader().equals(told.get().leader()))
+                            .toList();
+            if (again.size() < SAMPLES) {
+                return Optional.empty();
+            }
+            if (again.stream().anyMatch(told.get()::differs)) {
+                balancers.add(address);
+                return Optional.empty();
+            }
         }
         steady.put(address, told.get());
         return told;
@@ -108,7 +119,28 @@ final class NodeIdentifier {
         return balancers.contains(address);
     }
 
-    private Optional<Identity> ask(ReadClient through, NodeAddress address) {
+    /// Finds out whether different nodes answer at an address, unless that is known.
+    boolean takesTurns(NodeAddress address) {
+        return stableAt(address).isEmpty() && balances(address);
+    }
+
+    /// Reads the version of the active node behind a load balancer. Empty if that doesn't answer there.
+    String activeVersion(NodeAddress balancer) {
+        ReadClient fresh = client.unpooled();
+        try {
+            for (int i = 0; i < ReadClient.TURNS; i++) {
+                JsonNode health = fresh.health(balancer);
+                if (ServerFacts.role(health) == NodeRole.ACTIVE) {
+                    return ServerFacts.version(health).text();
+                }
+            }
+        } catch (RequestFailedException _) {
+            // A proxy may keep this path to itself.
+        }
+        return "";
+    }
+
+    private Optional<Identity> ask(ReadClient through, NodeAddress address, boolean withName) {
         try {
             ReadResponse reply = through.leader(address);
             JsonNode leader = reply.json();
@@ -121,8 +153,8 @@ final class NodeIdentifier {
                             || !leader.path("ha_enabled").asBoolean(true);
             String cluster =
                     HaStatusParser.hostAndPort(leader.path("leader_cluster_address").asString(""));
-            if (active) {
-                return Optional.of(new Identity(true, cluster, ""));
+            if (active || !withName) {
+                return Optional.of(new Identity(active, cluster, ""));
             }
             String header = reply.headers().get("X-Vault-Hostname");
             String name =

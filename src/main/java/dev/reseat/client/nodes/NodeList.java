@@ -3,14 +3,11 @@ package dev.reseat.client.nodes;
 import dev.reseat.client.http.HaStatusParser;
 import dev.reseat.client.http.PodAddresses;
 import dev.reseat.client.http.ReadClient;
-import dev.reseat.client.http.ReadResponse;
 import dev.reseat.client.http.RequestFailedException;
-import dev.reseat.client.http.ServerJson;
 import dev.reseat.client.http.TrustedAddresses;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.FailedRequest;
-import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
@@ -21,7 +18,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /// Lists the nodes that the cluster names, and those that it named earlier in this connection. A node that fails vanishes
 /// from the cluster's own list, and so do healthy ones for some seconds after a change of leaders. Thread-safe.
@@ -30,15 +26,19 @@ public final class NodeList {
     private final TrustedAddresses addresses;
     private final Namespace namespace;
 
-    /// The entered address, once it turned out to be a load balancer's.
-    private volatile @Nullable NodeAddress balancer;
+    private final LeaderList leaders;
 
     private final Map<NodeAddress, Node> remembered = new ConcurrentHashMap<>();
 
     /// @param denied why nodes may be missing; null if the cluster's list was read
     record Listed(List<Node> nodes, @Nullable VaultFailure denied) {}
 
-    NodeList(ReadClient client, TrustedAddresses addresses, Namespace namespace) {
+    NodeList(
+            ReadClient client,
+            TrustedAddresses addresses,
+            Namespace namespace,
+            LeaderList leaders) {
+        this.leaders = leaders;
         this.client = client;
         this.addresses = addresses;
         this.namespace = namespace;
@@ -58,7 +58,7 @@ public final class NodeList {
             denied = leavesNodesOut(u.why()) ? u.why() : null;
         }
         List<Node> all = withRemembered(listed);
-        return all.isEmpty() ? byLeader(denied) : new Listed(distinct(all), denied);
+        return all.isEmpty() ? leaders.read(denied) : new Listed(distinct(all), denied);
     }
 
     /// Knows the pods from the start, because the cluster doesn't list one that is sealed or down. Their health tells their roles.
@@ -157,34 +157,6 @@ public final class NodeList {
         }
         return node.named(
                 node.name() + " at " + HaStatusParser.hostAndPort(node.apiAddress().value()));
-    }
-
-    /// The connection's own node, and the active one if that is another. A standby that names the asked address as the leader's is
-    /// behind a load balancer, which leads to the active node too.
-    private Listed byLeader(@Nullable VaultFailure denied) throws RequestFailedException {
-        NodeAddress entry = addresses.entry();
-        ReadResponse reply = client.leader(entry);
-        JsonNode leader = reply.json();
-        boolean self = leader.path("is_self").asBoolean(false);
-        boolean alone = reply.ok() && !leader.path("ha_enabled").asBoolean(true);
-        String address = leader.path("leader_address").asString("");
-        if (!self && !address.isEmpty() && new NodeAddress(address).equals(entry)) {
-            balancer = entry;
-        }
-        if (entry.equals(balancer)) {
-            return new Listed(
-                    List.of(
-                            unnamed(entry, NodeRole.ACTIVE)
-                                    .answered(entry, NodeRole.ACTIVE, SealStatus.UNSEALED, "")),
-                    denied);
-        }
-        List<Node> named = new ArrayList<>();
-        named.add(unnamed(entry, self || alone ? NodeRole.ACTIVE : NodeRole.UNKNOWN));
-        if (!self && !address.isEmpty() && ServerJson.whole(address)) {
-            named.add(unnamed(new NodeAddress(address), NodeRole.ACTIVE));
-        }
-        // Without high availability there is no other node, so nothing is missing.
-        return new Listed(distinct(named), alone ? null : denied);
     }
 
     /// A node of which only the address is known.

@@ -34,6 +34,7 @@ final class NodeRoutes {
     private final TrustedAddresses addresses;
     private final NodeHealth health;
     private final NodeIdentifier identifier;
+    private final TokenAcceptance tokens;
     private final boolean inPods;
     private final BooleanSupplier standbysForward;
 
@@ -53,17 +54,20 @@ final class NodeRoutes {
             ReadClient client,
             TrustedAddresses addresses,
             NodeHealth health,
+            NodeIdentifier identifier,
+            TokenAcceptance tokens,
             BooleanSupplier standbysForward) {
         this.addresses = addresses;
         this.health = health;
-        this.identifier = new NodeIdentifier(client);
+        this.identifier = identifier;
+        this.tokens = tokens;
         this.inPods = client.pods().isPresent();
         this.standbysForward = standbysForward;
     }
 
     /// Returns the listed nodes with their routes and the health that each reports.
     List<Node> reach(List<Node> listed) {
-        List<Node> nodes = new ArrayList<>(Parallel.each(listed, this::ask));
+        List<Node> nodes = new ArrayList<>(Parallel.each(listed, n -> forToken(ask(n))));
         if (!inPods) {
             for (NodeAddress entered : addresses.entered()) {
                 if (isWanted(entered, nodes)) {
@@ -71,6 +75,7 @@ final class NodeRoutes {
                 }
             }
         }
+        nodes.replaceAll(this::forToken);
         nodes.replaceAll(n -> n.active() && n.trouble() != null ? indirectly(n) : n);
         addresses.relayAt(
                 nodes.stream()
@@ -88,6 +93,17 @@ final class NodeRoutes {
                     .forEach(r -> addresses.lead(n.asked(), r.asked()));
         }
         return nodes;
+    }
+
+    /// Drops a route that refuses the token. Standbys that run no plugins never get it, and all pods are reached alike.
+    private Node forToken(Node n) {
+        boolean serves = n.trouble() == null && n.seal() == SealStatus.UNSEALED;
+        if (inPods || !serves || (!n.active() && standbysForward.getAsBoolean())) {
+            return n;
+        }
+        return tokens.refusal(n.asked(), n.active())
+                .map(why -> n.routed(n.asked(), Way.NONE).failed(why))
+                .orElse(n);
     }
 
     /// Checks a node at its given or published address. One that the list has described fully isn't asked.
@@ -317,6 +333,8 @@ final class NodeRoutes {
         if (active.trouble() instanceof VaultFailure.AddressShared
                 && addresses.objection(active.asked()).isEmpty()
                 && at(NodeList.unnamed(active.asked(), NodeRole.UNKNOWN)).trouble() == null) {
+            // Finds out now, while the active node still answers there.
+            identifier.takesTurns(active.asked());
             return reached(active, active.asked(), Way.BALANCED);
         }
         if (inPods || active.asked().equals(typed)) {

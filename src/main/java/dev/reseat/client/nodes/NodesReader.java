@@ -11,6 +11,7 @@ import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.Balancing;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
 import java.time.Instant;
@@ -32,6 +33,8 @@ public final class NodesReader {
     private final NodeList list;
     private final NodeHealth health;
     private final NodeRoutes routes;
+    private final NodeIdentifier identifier;
+    private final TokenAcceptance tokens;
     private final String clusterName;
     private volatile boolean listedOnce;
     private Part<List<Node>> newest = new Part.Awaited<>();
@@ -47,9 +50,17 @@ public final class NodesReader {
         this.clusterName = clusterName;
         this.client = client;
         this.addresses = addresses;
-        this.list = new NodeList(client, addresses, namespace);
+        this.identifier = new NodeIdentifier(client);
+        this.tokens = new TokenAcceptance(client, addresses, namespace);
+        this.list =
+                new NodeList(
+                        client,
+                        addresses,
+                        namespace,
+                        new LeaderList(client, addresses, identifier, standbysForward));
         this.health = new NodeHealth(client::health);
-        this.routes = new NodeRoutes(client, addresses, health, standbysForward);
+        this.routes =
+                new NodeRoutes(client, addresses, health, identifier, tokens, standbysForward);
     }
 
     public NodeHealth health() {
@@ -77,6 +88,19 @@ public final class NodesReader {
                         .filter(n -> n.asked().equals(at))
                         .toList();
         return there.size() == 1 && there.getFirst().way() == Node.Way.OWN;
+    }
+
+    /// Counts the nodes that are known to take turns at an address. Assumes three if the token can't list them.
+    public int takingTurnsAt(NodeAddress at) {
+        return identifier.balances(at) ? Math.max(3, known().size()) : 1;
+    }
+
+    boolean isBalancer(NodeAddress at) {
+        return identifier.takesTurns(at);
+    }
+
+    boolean activeAcceptsToken(NodeAddress at) {
+        return tokens.refusal(at, true).isEmpty();
     }
 
     /// Returns the nodes of which one answers at an entered address, as they were last read.
@@ -160,7 +184,7 @@ public final class NodesReader {
 
     /// Finds another node that answers, preferably the active one. The cluster has named each, or the user has entered it.
     private Optional<NodeAddress> elsewhere() {
-        List<Node> others = new ArrayList<>(list.remembered());
+        List<Node> others = new ArrayList<>(tokens.anyRefuses() ? List.of() : list.remembered());
         others.addFirst(NodeList.unnamed(addresses.typed(), NodeRole.UNKNOWN));
         addresses.others().stream()
                 .filter(this::isOfThisCluster)
@@ -189,7 +213,22 @@ public final class NodesReader {
         Listed listed = list.read();
         List<Node> reached = oneActive(routes.reach(listed.nodes()));
         listedOnce = true;
-        return new Listed(reached, listed.denied());
+        return new Listed(withoutLeader(reached), listed.denied());
+    }
+
+    /// Adds the standby that answers at a load balancer while no node is active. It tells a lost quorum from a lost route.
+    private List<Node> withoutLeader(List<Node> nodes) throws RequestFailedException {
+        NodeAddress entry = addresses.entry();
+        if (!identifier.balances(entry)
+                || nodes.stream().anyMatch(n -> n.active() || n.trouble() == null)) {
+            return nodes;
+        }
+        List<Node> all = new ArrayList<>(nodes);
+        Node standby = routes.ask(NodeList.unnamed(entry, NodeRole.UNKNOWN));
+        if (!standby.active() && client.leaderItself(entry).isEmpty()) {
+            all.add(standby.named(Balancing.nodeBehind(entry)).routed(entry, Node.Way.BALANCED));
+        }
+        return all;
     }
 
     /// Treats all but one active node as standbys. A node that was stopped for a while can go on calling itself active (Vault

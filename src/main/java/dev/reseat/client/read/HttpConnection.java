@@ -61,7 +61,7 @@ public record HttpConnection(
     }
 
     public MountTableNode mountTables(ServerTraits traits, NodesReader nodes) {
-        return new MountTableNode(client, addresses, namespace, traits, nodes::findRoutes);
+        return new MountTableNode(client, addresses, namespace, traits, nodes);
     }
 
     public TokenReader tokenReader() {

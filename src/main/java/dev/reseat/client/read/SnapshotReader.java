@@ -222,7 +222,8 @@ public record SnapshotReader(
                 row ->
                         new MountProbes.Found(
                                 earlier.isPresent() ? running(row) : null,
-                                revived.probe(row.node(), row.mount()));
+                                new BalancedProbe(connection, nodes, revived)
+                                        .probe(row.node(), row.mount()));
         return new Part.Known<>(caches.probes().check(listed, again, probe), clock.instant());
     }
 
@@ -291,6 +292,7 @@ public record SnapshotReader(
 
     private Part<List<Node>> nodesAndTheirWays() {
         Part<List<Node>> found = nodes.part(clock);
+        found.known().orElse(List.of()).stream().filter(Node::active).forEach(this::followVersion);
         ServerTraits now = traits();
         ServerTraits byVersion = TraitsTable.of(now.product(), now.version());
         sharedTraits.compareAndSet(
@@ -298,5 +300,16 @@ public record SnapshotReader(
                 new StandbyReads(connection.client())
                         .correct(byVersion, found.known().orElse(List.of()), connection.at()));
         return found;
+    }
+
+    /// During a rolling upgrade, the active node's version decides what a request does.
+    private void followVersion(Node active) {
+        ServerVersion version = ServerVersion.of(active.version());
+        if (!version.hidden()) {
+            sharedTraits.updateAndGet(now ->
+                    version.compareTo(now.version()) == 0
+                            ? now
+                            : TraitsTable.of(now.product(), version));
+        }
     }
 }

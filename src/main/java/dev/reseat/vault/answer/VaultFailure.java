@@ -238,7 +238,8 @@ public sealed interface VaultFailure {
             case NotAccepted _ ->
                     "Accept it if it belongs to your cluster, so that Reseat can send your token there.";
             case TokenWithheld _ -> "Connect to that node by its own address.";
-            case AddressShared _ -> "To see each node, give it its own address.";
+            case AddressShared _ ->
+                    "To see each node, give it its own address, or connect through Kubernetes or SSH.";
             case OtherCluster _ -> "Check where this address leads, then sign in again.";
             case TooLarge _ -> "Select a namespace with fewer mounts.";
             case NoToken f -> f.cure();

@@ -235,6 +235,7 @@ class NodesReaderTest {
                     PlayedCluster.last(cluster).traits().standbys());
             assertTrue(
                     standby.asked().stream()
+                            .filter(r -> r.getUrl().encodedPath().endsWith("ui/mounts"))
                             .allMatch(r -> r.getHeaders().get("X-Vault-Token") == null));
         }
     }

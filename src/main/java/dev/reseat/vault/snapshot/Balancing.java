@@ -1,0 +1,31 @@
+package dev.reseat.vault.snapshot;
+
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.traits.ServerTraits;
+import java.util.List;
+
+/// Decides whose answer comes from a node's address. If standbys run plugins, an answer through a load balancer names no node. Pure.
+public record Balancing(ServerTraits traits, Part<List<Node>> nodes) {
+    public static final String CURE = "To check each node, connect through Kubernetes or SSH.";
+
+    public static Balancing of(ClusterSnapshot snapshot) {
+        return new Balancing(snapshot.traits(), snapshot.nodes());
+    }
+
+    /// Names whichever node has answered at a load balancer.
+    public static String nodeBehind(NodeAddress balancer) {
+        return "a node behind " + balancer;
+    }
+
+    /// Returns true if another node may answer about its own plugins in place of this one.
+    public boolean hides(Node node) {
+        boolean alone = nodes instanceof Part.Known<List<Node>>(var all, _) && all.size() == 1;
+        return node.way() == Node.Way.BALANCED && traits.othersRunPlugins() && !alone;
+    }
+
+    /// Names who answers at a node's address.
+    public String answering(Node node) {
+        return hides(node) ? nodeBehind(node.asked()) : node.name();
+    }
+}
