@@ -423,6 +423,9 @@ final class ChangeWorkflow {
             after.run()
                     .checkedAgain()
                     .ifPresent(check -> out.say(EventText.of(check, after.run()) + "."));
+            if (after.run().reportedErrors() > run.reportedErrors()) {
+                RunText.printMessages(after.run(), now.snapshot().catalog().known(), out);
+            }
             NextCommands.of(call, where, options, session, after)
                     .asking(rehearse, askedPace)
                     .print(done);

@@ -1,6 +1,7 @@
 package dev.reseat.cli;
 
 import dev.reseat.cli.Output.Tone;
+import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadChoice;
@@ -230,6 +231,10 @@ record NextCommands(
         if (form == Kind.RETRY || form == Kind.CONTINUE) {
             paced(command);
         }
+        boolean despiteReports = kind == Kind.CONTINUE && after.run().reports().unconfirmed();
+        if (despiteReports) {
+            command.option("--accept", Check.Code.UNSEEN_NODES.name());
+        }
         approval.repeatIn(command);
         String purpose =
                 switch (kind) {
@@ -248,7 +253,12 @@ record NextCommands(
                                     ? "Remove the pin again"
                                     : "Go back to " + version(choice);
                 };
-        return new Next(kind.name(), purpose, command, steps.recommends(offer), offer.before());
+        return new Next(
+                kind.name(),
+                despiteReports ? purpose + ", although reports are missing" : purpose,
+                command,
+                steps.recommends(offer),
+                offer.before());
     }
 
     /// Names the run's own node for a reload without nodes, because `--scope this-node` alone means the one at the address.

@@ -108,10 +108,18 @@ final class RunProgress {
             }
             case ReloadEvent.Answered e when e.answer() instanceof Answer.Done ->
                     Optional.of(new StyledText(Tone.PLAIN, "  " + EventText.of(e, run)));
-            case ReloadEvent.Answered _,
-                    ReloadEvent.Stopped _,
-                    ReloadEvent.TakenOver _,
-                    ReloadEvent.Reported _ ->
+            case ReloadEvent.Reported e -> {
+                String late =
+                        Optional.ofNullable(e.poll())
+                                .filter(poll -> poll.step() != run.currentStep())
+                                .map(poll -> "Step " + (poll.step() + 1) + ": ")
+                                .orElse("");
+                yield Optional.of(
+                        new StyledText(
+                                e.status().errors() > 0 ? Tone.BAD : Tone.PLAIN,
+                                "  " + late + EventText.of(e, run)));
+            }
+            case ReloadEvent.Answered _, ReloadEvent.Stopped _, ReloadEvent.TakenOver _ ->
                     Optional.of(new StyledText(Tone.WARNING, "  " + EventText.of(event, run)));
             default -> Optional.empty();
         };
@@ -133,7 +141,7 @@ final class RunProgress {
                                     + name
                                     + " ".repeat(width - name.length() + 2)
                                     + bar
-                                    + words(counts, run.verdict().isPresent())));
+                                    + words(counts, run)));
         }
         return lines;
     }
@@ -148,12 +156,16 @@ final class RunProgress {
         return counts.verified() + counts.unverified() == counts.all() ? Tone.GOOD : Tone.PLAIN;
     }
 
-    private static String words(Cells.Counts counts, boolean over) {
+    private static String words(Cells.Counts counts, ReloadRun run) {
+        boolean over = run.verdict().isPresent();
+        boolean reports = run.plan().reporting().counted();
         return Stream.of(
                         Map.entry("down", counts.down()),
                         Map.entry("failed", counts.failed()),
-                        Map.entry("verified", counts.verified()),
-                        Map.entry("unverified", counts.unverified()),
+                        Map.entry(
+                                "reported", reports ? counts.verified() + counts.unverified() : 0),
+                        Map.entry("verified", reports ? 0 : counts.verified()),
+                        Map.entry("unverified", reports ? 0 : counts.unverified()),
                         Map.entry("unknown", counts.unknown()),
                         Map.entry("reloading", counts.reloading()),
                         Map.entry(over ? "not reloaded" : "waiting", counts.waiting()))

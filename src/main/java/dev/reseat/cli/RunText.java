@@ -1,6 +1,8 @@
 package dev.reseat.cli;
 
 import dev.reseat.cli.Output.Tone;
+import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.RunFailures;
@@ -8,6 +10,7 @@ import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.RunReporting;
 import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.text.OneLine;
 import dev.reseat.text.Plurals;
@@ -21,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Prints how a run has ended.
 final class RunText {
@@ -70,6 +74,16 @@ final class RunText {
         run.plan()
                 .leftOut()
                 .forEach(l -> out.say(Tone.WARNING, "Left out: " + l.path() + ". " + l.why()));
+        printMessages(run, catalog, out);
+        if (fresh) {
+            new RunFailures(run, Damage.atEnd(run))
+                    .writeWarning()
+                    .ifPresent(warning -> out.say(Tone.WARNING, warning));
+        }
+    }
+
+    /// Quotes and explains the errors of a run.
+    static void printMessages(ReloadRun run, Optional<Catalog> catalog, Output out) {
         messages(run).entrySet().stream()
                 .limit(QUOTED)
                 .forEach(message -> {
@@ -77,11 +91,6 @@ final class RunText {
                     advice(run, catalog, message.getKey())
                             .ifPresent(advice -> out.say("    " + advice));
                 });
-        if (fresh) {
-            new RunFailures(run, Damage.atEnd(run))
-                    .writeWarning()
-                    .ifPresent(warning -> out.say(Tone.WARNING, warning));
-        }
     }
 
     /// Returns the advice that [#print] gives.
@@ -99,10 +108,16 @@ final class RunText {
                         .anyMatch(p ->
                                 run.cannotSave(p.place())
                                         && OneLine.of(p.cell().state().detail()).equals(words));
-        List<String> files =
+        Stream<PlannedMount> inCells =
                 run.placedCells()
                         .filter(p -> OneLine.of(p.cell().state().detail()).equals(words))
-                        .map(ReloadRun.Placed::mount)
+                        .map(ReloadRun.Placed::mount);
+        Stream<PlannedMount> reported =
+                run.reports().errors().stream()
+                        .filter(e -> OneLine.of(e.words()).equals(words))
+                        .flatMap(e -> e.mounts().stream());
+        List<String> files =
+                Stream.concat(inCells, reported)
                         .map(m ->
                                 catalog.flatMap(m::file)
                                         .orElse(PluginErrorGuide.fileOf(m.plugin(), m.expected())))
@@ -132,6 +147,15 @@ final class RunText {
         Namespace here = run.plan().origin().namespace();
         for (var place : Damage.atEnd(run).places()) {
             with.apply(place.words()).add(place.mount().seenFrom(here) + " on " + place.node());
+        }
+        List<String> named = run.nodes().stream().map(PlannedNode::name).toList();
+        for (RunReporting.ReportedError error : run.reports().errors()) {
+            // The cells of a named node have its error.
+            if (!named.contains(error.sender())) {
+                error.mounts()
+                        .forEach(m ->
+                                with.apply(error.words()).add(m.path() + " on " + error.sender()));
+            }
         }
         ConnectionResults.of(run)
                 .down()

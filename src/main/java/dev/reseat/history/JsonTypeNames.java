@@ -15,6 +15,7 @@ import tools.jackson.databind.jsontype.NamedType;
 final class JsonTypeNames {
     static final String FIELD = "kind";
 
+    static final String REPORTED = "reported";
     static final String SURVEYED = "surveyed";
     static final String TAKEN_OVER = "taken-over";
     static final String CHECKED_AGAIN = "checked-again";
@@ -35,7 +36,7 @@ final class JsonTypeNames {
                     new NamedType(ReloadEvent.Tested.class, "tested"),
                     new NamedType(ReloadEvent.GivenUp.class, "given-up"),
                     new NamedType(ReloadEvent.Surveyed.class, SURVEYED),
-                    new NamedType(ReloadEvent.Reported.class, "reported"),
+                    new NamedType(ReloadEvent.Reported.class, REPORTED),
                     new NamedType(ReloadEvent.TakenOver.class, TAKEN_OVER),
                     new NamedType(ReloadEvent.CheckedAgain.class, CHECKED_AGAIN),
                     new NamedType(ReloadEvent.Outage.class, "outage"),

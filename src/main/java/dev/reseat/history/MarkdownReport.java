@@ -1,5 +1,6 @@
 package dev.reseat.history;
 
+import dev.reseat.reload.state.StepReports;
 import static dev.reseat.history.MarkdownText.address;
 import static dev.reseat.history.MarkdownText.words;
 import static dev.reseat.history.RunReports.why;
@@ -373,6 +374,7 @@ final class MarkdownReport {
         for (ReloadEvent.DownMount down : run.otherMounts().down()) {
             failures.add(new Failure(down.words(), Optional.empty()));
         }
+        run.reports().errors().forEach(e -> failures.add(new Failure(e.words(), Optional.empty())));
         Set<String> causes = new LinkedHashSet<>();
         for (Failure failure : failures) {
             NodeAddress asked = plan.nodes().getFirst().asked();
@@ -480,10 +482,25 @@ final class MarkdownReport {
             return;
         }
         out.heading(2, "Reports by participants");
-        out.paragraph("The server’s IDs don’t name the nodes.");
-        for (ReloadStatus.Report report : status.get().reports()) {
-            String result = report.error().isEmpty() ? "success" : words(report.error());
-            out.item(words(report.participant()) + ": " + result);
+        if (run.reports().all().isEmpty()) {
+            out.paragraph("The server’s IDs don’t name the nodes.");
+            participants(status.get(), Map.of());
+        }
+        for (StepReports reports : run.reports().all()) {
+            out.paragraph(
+                    words("Step " + (reports.poll().step() + 1) + ": " + reports.summary() + "."));
+            participants(reports.status(), reports.senders());
+        }
+    }
+
+    private void participants(ReloadStatus status, Map<String, Integer> senders) {
+        for (ReloadStatus.Report report : status.reports()) {
+            Integer node = senders.get(report.participant());
+            String name = node == null ? "" : " (" + plan.nodes().get(node).name() + ")";
+            out.item(
+                    words(report.participant() + name)
+                            + ": "
+                            + (report.failed() ? words(report.error()) : "success"));
         }
     }
 

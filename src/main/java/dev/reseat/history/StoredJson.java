@@ -12,6 +12,7 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Remark;
+import dev.reseat.reload.Reporting;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.Stop;
@@ -64,6 +65,7 @@ final class StoredJson {
     private static final List<String> GROWN =
             List.of(
                     JsonTypeNames.SURVEYED,
+                    JsonTypeNames.REPORTED,
                     JsonTypeNames.TAKEN_OVER,
                     JsonTypeNames.CHECKED_AGAIN,
                     JsonTypeNames.CLOSED,
@@ -125,6 +127,9 @@ final class StoredJson {
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         List<String> impaired();
 
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        ReloadEvent.Poll poll();
+
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         String runtime();
 
@@ -185,6 +190,7 @@ final class StoredJson {
                 .addMixIn(ReloadEvent.TakenOver.class, IfActive.class)
                 .addMixIn(ReloadEvent.CheckedAgain.class, IfAny.class)
                 .addMixIn(ReloadEvent.Surveyed.class, IfAny.class)
+                .addMixIn(ReloadEvent.Reported.class, IfAny.class)
                 .addMixIn(Verdict.class, IfAny.class)
                 .addMixIn(ReloadTarget.CatalogEntry.class, IfAny.class)
                 .addMixIn(ReloadEvent.NotRead.class, IfAny.class)
@@ -219,6 +225,7 @@ final class StoredJson {
     private static void eachUsual(JsonNode plan, Usual change) {
         if (plan instanceof ObjectNode whole) {
             change.of(whole, "connections", MAPPER.createArrayNode());
+            change.of(whole, "reporting", MAPPER.valueToTree(Reporting.NONE));
         }
         JsonNode target = plan.path(CHOICE).path("target");
         if (target instanceof ObjectNode move && move.has("connections")) {
@@ -347,6 +354,7 @@ final class StoredJson {
     private static void complete(ObjectNode event) {
         switch (event.path(JsonTypeNames.FIELD).asString("")) {
             case JsonTypeNames.TAKEN_OVER -> event.putIfAbsent("asked", event.nullNode());
+            case JsonTypeNames.REPORTED -> event.putIfAbsent("poll", event.nullNode());
             case JsonTypeNames.SURVEYED -> {
                 event.putIfAbsent("silent", event.arrayNode());
                 event.putIfAbsent("halfStarted", event.arrayNode());

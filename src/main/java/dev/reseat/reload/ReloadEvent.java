@@ -125,7 +125,20 @@ public sealed interface ReloadEvent {
     }
 
     /// The status of a cluster-wide reload, if the server has it.
-    record Reported(long number, Instant at, ReloadStatus status) implements ReloadEvent {}
+    ///
+    /// @param poll null in runs of earlier releases
+    record Reported(long number, Instant at, ReloadStatus status, @Nullable Poll poll)
+            implements ReloadEvent {
+        public Reported(long number, Instant at, ReloadStatus status) {
+            this(number, at, status, null);
+        }
+    }
+
+    /// The circumstances of a reading of reports.
+    ///
+    /// @param waitSeconds the whole time for which more reports are awaited; 0 once that is over
+    /// @param unread why the reports couldn't be read, as a clause; empty if they were
+    record Poll(int step, int waitSeconds, String unread) {}
 
     /// A catalog entry was read after it was changed.
     ///

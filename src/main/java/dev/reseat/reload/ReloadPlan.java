@@ -7,6 +7,7 @@ import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Databases;
+import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.traits.ServerTraits;
 import java.time.Instant;
 import java.util.List;
@@ -35,7 +36,8 @@ public record ReloadPlan(
         List<LeftOut> leftOut,
         List<MountLocation> interrupted,
         List<Check> checks,
-        List<PlannedConnection> connections) {
+        List<PlannedConnection> connections,
+        Reporting reporting) {
     /// The connection from which a plan was made, and the server's traits at that time.
     ///
     /// @param connection the user's name for the connection
@@ -76,6 +78,32 @@ public record ReloadPlan(
         interrupted = List.copyOf(interrupted);
         checks = List.copyOf(checks);
         connections = List.copyOf(connections);
+    }
+
+    /// Creates a plan on which no node reports.
+    public ReloadPlan(
+            RunId id,
+            Origin origin,
+            ReloadChoice choice,
+            List<PlannedMount> mounts,
+            List<PlannedNode> nodes,
+            List<Step> steps,
+            List<LeftOut> leftOut,
+            List<MountLocation> interrupted,
+            List<Check> checks,
+            List<PlannedConnection> connections) {
+        this(
+                id,
+                origin,
+                choice,
+                mounts,
+                nodes,
+                steps,
+                leftOut,
+                interrupted,
+                checks,
+                connections,
+                Reporting.NONE);
     }
 
     /// Creates a plan that closes no database connection.
@@ -124,7 +152,40 @@ public record ReloadPlan(
                 leftOut,
                 newInterrupted,
                 newChecks,
-                connections);
+                connections,
+                reporting);
+    }
+
+    /// Returns a copy that goes on if reports are missing.
+    public ReloadPlan acceptingMissingReports() {
+        return new ReloadPlan(
+                id,
+                origin,
+                choice,
+                mounts,
+                nodes,
+                steps,
+                leftOut,
+                interrupted,
+                checks,
+                connections,
+                new Reporting(reporting.mode(), reporting.raftIds(), false));
+    }
+
+    /// The indexes of the standbys that are probed after their reports. Only a standby that Reseat has reached has this role.
+    public List<Integer> probedStandbys() {
+        if (!reporting.applies() || says(Check.Code.TOKEN_USES_LIMITED)) {
+            return List.of();
+        }
+        return IntStream.range(0, nodes.size())
+                .filter(n -> nodes.get(n).role() == NodeRole.PERFORMANCE_STANDBY)
+                .boxed()
+                .toList();
+    }
+
+    /// Returns true if a step goes to a probed standby, which passes it on. A probe there says nothing about the active node.
+    public boolean goesThroughProbedStandby(Step step) {
+        return probedStandbys().stream().anyMatch(n -> nodes.get(n).asked().equals(step.asked()));
     }
 
     public ServerTraits traits() {

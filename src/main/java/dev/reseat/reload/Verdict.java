@@ -59,6 +59,7 @@ public record Verdict(
                 case HELD -> this == REFUSED ? "held for approval" : shown;
                 case PARTLY_VERIFIED -> "done, partly verified";
                 case UNCONFIRMED -> "unconfirmed";
+                case REPORTED -> "reported";
                 case NONE, UNFINISHED -> shown;
             };
         }
@@ -75,8 +76,10 @@ public record Verdict(
         UNFINISHED,
         /// *Accepted*, and some mounts are verified.
         PARTLY_VERIFIED,
-        /// *Accepted*, but not every node has answered for its mounts.
-        UNCONFIRMED
+        /// Not every node has answered for its mounts, or has reported.
+        UNCONFIRMED,
+        /// *Dispatched*, and every node has reported success.
+        REPORTED
     }
 
     public String shown() {
@@ -85,7 +88,7 @@ public record Verdict(
 
     /// Returns true if the server did all that was asked, as far as anybody can tell.
     public boolean good() {
-        return word == Word.VERIFIED || word == Word.ACCEPTED;
+        return word == Word.VERIFIED || word == Word.ACCEPTED || detail == Detail.REPORTED;
     }
 
     /// Returns true if the whole plan was done, and every node has answered for its mounts since. Only this is shown in green.

@@ -63,6 +63,12 @@ public record Approval(
         return new Approval(plan, reviewed, accepted, codes, name, ticket);
     }
 
+    /// Returns the plan with the parts of this approval that its run needs.
+    ReloadPlan toRun() {
+        ReloadPlan noted = plan.noted(ticket);
+        return accepted.contains(Check.Code.UNSEEN_NODES) ? noted.acceptingMissingReports() : noted;
+    }
+
     /// Returns the same approval for the plan that is sent.
     Approval on(ReloadPlan sent) {
         return new Approval(sent, true, accepted, historyChecks, name, ticket);

@@ -5,6 +5,7 @@ import dev.reseat.reload.FailoverCandidates;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.Reporting;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.RunFailures;
 import dev.reseat.reload.shell.PodCommands;
@@ -24,6 +25,7 @@ import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.NextStart;
@@ -66,6 +68,23 @@ final class ManualSteps {
                         .formatted(
                                 Plurals.some(mounts.stream().map(MountPath::value).toList()),
                                 others.cure()));
+    }
+
+    /// Names what helps while reports are missing.
+    static ManualStep missingReports() {
+        return new ManualStep(
+                Kind.REACH_NODES,
+                "A node may be slow. If its report stays missing, look for this reload in the standbys’ logs.");
+    }
+
+    /// Names the way on for a plan whose reports can't speak for all nodes.
+    static ManualStep withoutReports(Reporting reporting) {
+        return new ManualStep(
+                Kind.REACH_NODES,
+                reporting.mode() == Reporting.Mode.DENIED
+                        ? "Get read on %s, or accept that the nodes’ reports stay unread."
+                                .formatted(Capabilities.REPORTS)
+                        : "Accept that reports may be missing.");
     }
 
     /// Names the mounts of each other namespace that need a reload there.

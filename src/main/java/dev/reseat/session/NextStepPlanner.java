@@ -108,6 +108,13 @@ final class NextStepPlanner {
                 .distinct()
                 .forEach(this::tryOut);
         manualSteps.tainted().ifPresent(instead::add);
+        if (!run.reports().suspects().isEmpty()) {
+            notes.add(
+                    "The report names no node, so check each standby"
+                            + (run.plan().reporting().counted()
+                                    ? "."
+                                    : ", and any replicated cluster."));
+        }
         if (AttentionNeeded.after(run)
                 && offers.stream().noneMatch(o -> o.kind() == Kind.GO_BACK)) {
             WayBack.withoutVersion(series).ifPresent(notes::add);
@@ -126,6 +133,13 @@ final class NextStepPlanner {
             best = new Recommendation.Check();
         }
         boolean checks = best instanceof Recommendation.Check;
+        tooFewReports()
+                .ifPresent(f ->
+                        notes.add(
+                                "The failure of %s stands until a global reload gets %s without an error."
+                                        .formatted(
+                                                f.subject(run.plan().origin().namespace()),
+                                                Plurals.of(f.reports(), "report"))));
         if (failedAgain) {
             notes.add(
                     checks
@@ -140,6 +154,9 @@ final class NextStepPlanner {
                 instead.add(manualSteps.before(connections.down()));
             }
             instead.addAll(elsewhere);
+            if (run.reports().unconfirmed()) {
+                instead.add(ManualSteps.missingReports());
+            }
         } else {
             instead.addAll(warnings);
             instead.forEach(manual -> notes.add(manual.text()));
@@ -148,6 +165,16 @@ final class NextStepPlanner {
         offers.sort(Comparator.comparing(o -> !first.equals(new Recommendation.Plan(o.step()))));
         return new NextSteps(
                 best, offers, checks ? List.copyOf(instead) : List.of(), List.copyOf(notes));
+    }
+
+    /// Finds a reported failure that the last run has retried with too few reports. Another retry would end alike.
+    private Optional<FailedReload> tooFewReports() {
+        if (run.reports().all().isEmpty() || run.reportedErrors() > 0) {
+            return Optional.empty();
+        }
+        return series.open(now)
+                .filter(f -> f.reported() && reloads(run.plan(), f.mount()))
+                .findFirst();
     }
 
     private void tryOut(FollowUp step) {
@@ -168,7 +195,15 @@ final class NextStepPlanner {
         }
         if (plan.sendable() && stops.isEmpty()) {
             List<ManualStep> first = new ArrayList<>(before(step, plan));
-            plan.unseenNodeChecks().forEach(check -> first.add(reachNodes(check)));
+            plan.unseenNodeChecks()
+                    .forEach(check ->
+                            first.add(
+                                    plan.reporting().applies()
+                                            ? ManualSteps.withoutReports(plan.reporting())
+                                            : reachNodes(check)));
+            if (step.kind() == Kind.CONTINUE && run.reports().unconfirmed()) {
+                first.add(ManualSteps.withoutReports(plan.reporting()));
+            }
             List<MountLocation> neighbors = exposed.restartedBy(plan);
             if (!neighbors.isEmpty() || exposed.restartsUnread(plan)) {
                 harmful.add(step);
@@ -183,7 +218,10 @@ final class NextStepPlanner {
                             && AttentionNeeded.after(run);
             if (spread.isPresent()
                     || blind
-                    || (repairs(step) && (failedAgain || manualSteps.needsNewerBuild()))) {
+                    || (repairs(step)
+                            && (failedAgain
+                                    || tooFewReports().isPresent()
+                                    || manualSteps.needsNewerBuild()))) {
                 harmful.add(step);
             }
             // The rest of a way back concerns only mounts that run its build already.

@@ -61,6 +61,12 @@ public sealed interface Recommendation {
         if (stopped.stream().anyMatch(s -> s.kind() == Kind.STEP_DOWN)) {
             return new Check();
         }
+        // The count may be wrong, so a missing report is no reason to go back.
+        if (run.reports().unconfirmed()
+                && run.verdict().orElseThrow().detail() == Verdict.Detail.UNCONFIRMED
+                && !down) {
+            return new Check();
+        }
         Optional<FollowUp> reopening = NextStep.reopening(run).map(s -> s);
         List<FollowUp> reloads =
                 steps.stream()
@@ -121,7 +127,8 @@ public sealed interface Recommendation {
         Verdict verdict = run.verdict().orElseThrow();
         boolean bad =
                 run.cells().counts().down() + run.cells().counts().failed() > 0
-                        || !run.otherMounts().down().isEmpty();
+                        || !run.otherMounts().down().isEmpty()
+                        || run.reportedErrors() > 0;
         boolean open =
                 verdict.word() == Verdict.Word.PARTIAL
                         || verdict.detail() == Verdict.Detail.UNCONFIRMED;

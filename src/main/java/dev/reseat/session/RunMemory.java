@@ -112,6 +112,7 @@ final class RunMemory {
         if (!newest.equals(revision)) {
             outlines = journal.sinceFirstTrouble();
             ledgers.clear();
+            ended.values().removeIf(run -> run.reports().open());
             revision = newest;
         }
     }

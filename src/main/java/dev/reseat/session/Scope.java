@@ -127,7 +127,7 @@ public enum Scope {
         } else if (this == GLOBAL) {
             why = "ignores the global scope, and reloads only the node that gets the request.";
         } else {
-            why = "doesn’t reload a standby by itself.";
+            why = "doesn’t show what a standby runs.";
         }
         // On OpenBao this depends on the version, so name that too.
         String server =

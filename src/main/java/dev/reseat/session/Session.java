@@ -445,7 +445,7 @@ public final class Session {
         } else {
             nameConfirmation.end();
         }
-        return shared.runs().start(connection, plan.noted(approval.ticket()), secrets, publish);
+        return shared.runs().start(connection, approval.on(plan).toRun(), secrets, publish);
     }
 
     /// Tries the new versions of an approved plan on every node, without touching its mounts. Later plans have the result. Blocks.

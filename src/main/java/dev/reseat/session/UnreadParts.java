@@ -4,6 +4,7 @@ import dev.reseat.reload.plan.ExpectedNodes;
 import dev.reseat.session.Health.Gap;
 import dev.reseat.session.Health.Open;
 import dev.reseat.text.Plurals;
+import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Mount;
@@ -16,6 +17,7 @@ import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.Raft;
+import dev.reseat.vault.traits.ServerTraits;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -42,6 +44,7 @@ final class UnreadParts {
         unread(Open.NODES, "all nodes", snapshot.nodes());
         possiblyStoppedNodes();
         probes();
+        performanceStandbys();
         otherLists();
         connections();
         lostAnswers();
@@ -125,6 +128,30 @@ final class UnreadParts {
         List<String> rest = mounts.values().stream().skip(REASONS).flatMap(List::stream).toList();
         if (!rest.isEmpty()) {
             mayBeDown("Couldn’t check " + Plurals.some(rest) + " for other reasons.");
+        }
+    }
+
+    /// Names the standbys of Vault Enterprise that answer no probe. Many healthy clusters have such nodes.
+    private void performanceStandbys() {
+        if (snapshot.traits().standbys() != ServerTraits.Standbys.SHOW_REPLICATED_STATE) {
+            return;
+        }
+        Map<NodeAddress, String> unanswered = new HashMap<>();
+        snapshot.external().rows().stream()
+                .filter(row -> !row.unanswered().isEmpty())
+                .forEach(row -> unanswered.putIfAbsent(row.node(), row.unanswered()));
+        for (Node node : snapshot.nodes().known().orElse(List.of())) {
+            String why =
+                    node.failure()
+                            .map(VaultFailure::brief)
+                            .orElse(unanswered.getOrDefault(node.asked(), ""));
+            if (!node.active() && !node.absent() && !why.isEmpty()) {
+                found.add(
+                        new Gap(
+                                Open.DOWN,
+                                "Couldn’t probe the mounts on %s: %s.".formatted(node.name(), why),
+                                true));
+            }
         }
     }
 

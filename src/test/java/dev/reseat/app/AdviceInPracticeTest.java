@@ -68,6 +68,11 @@ class AdviceInPracticeTest {
                 Stream.of(BadDay.values()).map(day -> Arguments.of(server(day), day, true)),
                 Stream.of(
                         Arguments.of(SimulatedServer.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING, false),
+                        Arguments.of(SimulatedServer.VAULT_ENTERPRISE_1_19, BadDay.ALL_WELL, true),
+                        Arguments.of(
+                                SimulatedServer.VAULT_ENTERPRISE_1_19,
+                                BadDay.ONE_NODE_FAILING,
+                                true),
                         Arguments.of(
                                 SimulatedServer.VAULT_2_0, BadDay.TAKEOVER_WITHOUT_BINARY, false)));
     }
@@ -214,7 +219,9 @@ class AdviceInPracticeTest {
                         inConfirmation.run();
                     }
                     if (window.scene().lookup("#reload-confirm-unseen") instanceof CheckBox box
-                            && shown(box)) {
+                            && shown(box)
+                            && state() instanceof ReloadState.Confirming asking
+                            && !asking.plan().unseenNodeChecks().isEmpty()) {
                         box.fire();
                     }
                 });

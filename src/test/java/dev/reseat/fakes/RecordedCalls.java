@@ -144,7 +144,12 @@ public final class RecordedCalls {
     }
 
     public RecordedCalls reported(ReloadStatus.Report... reports) {
-        return add(new ReloadEvent.Reported(next(), at(), new ReloadStatus(List.of(reports))));
+        return add(
+                new ReloadEvent.Reported(
+                        next(),
+                        at(),
+                        new ReloadStatus(List.of(reports)),
+                        new ReloadEvent.Poll(run().currentStep(), 0, "")));
     }
 
     public RecordedCalls stopped(ReloadEvent.Cause cause, String why) {

@@ -1,5 +1,6 @@
 package dev.reseat.history;
 
+import dev.reseat.vault.answer.ReloadStatus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -151,6 +152,8 @@ class StoredJsonTest {
                 new Verdict(
                         Verdict.Word.FAILED, "No.", "kv/", List.of(), Verdict.Detail.NONE, down);
         return Stream.of(
+                new ReloadEvent.Reported(
+                        1, at, ReloadStatus.EMPTY, new ReloadEvent.Poll(0, 90, "")),
                 new ReloadEvent.Outage(1, Instant.EPOCH, List.of("bao-1", "bao-2"), true),
                 new ReloadEvent.NotRead(1, at, cell, "any words", ReloadEvent.Trouble.DENIED),
                 new ReloadEvent.Probed(2, at, cell, Probe.LIMITED, 1),
@@ -331,7 +334,8 @@ class StoredJsonTest {
                         FOLLOWS_LATEST ARGUMENTS_DROPPED CONTAINER_DROPPED LAUNCH_UNREAD VARIABLES_UNREAD \
                         VERSION_IN_USE VERSION_PINNED USES_UNREAD\
                         """,
-                        "Detail NONE NOT_SENT HELD UNFINISHED PARTLY_VERIFIED UNCONFIRMED",
+                        "Detail NONE NOT_SENT HELD UNFINISHED PARTLY_VERIFIED UNCONFIRMED REPORTED",
+                        "Mode NONE COUNTED UNCOUNTED DENIED",
                         """
                         Code OTHER BY_USER MOUNT_FAILED OTHER_MOUNT_DOWN CONNECTION_DOWN ACTIVE_CHANGED BAD_ANSWER UNCONFIRMED \
                         TOKEN_REFUSED NODES_CHANGED MOUNTS_CHANGED CHECK_FAILED CATALOG_CHANGE_FORBIDDEN \

@@ -63,6 +63,7 @@ final class FailureRig implements AutoCloseable {
     private Catalog catalog = new Catalog(Plans.ROWS, List.of());
     private List<DatabaseConnection> connections = List.of();
     Optional<Part<Raft>> raft = Optional.empty();
+    UnaryOperator<ClusterSnapshot> shown = UnaryOperator.identity();
     String clusterId = "cluster-a";
     NodeAddress address = Plans.CONNECTION.address();
 
@@ -141,17 +142,20 @@ final class FailureRig implements AutoCloseable {
             }
         }
         ClusterSnapshot usual = Example.snapshot(traits, List.copyOf(mounts.values()), Plans.ROWS);
-        return ClusterSnapshot.awaited(traits, usual.clusterName(), Namespace.ROOT, clock.now())
-                .withCatalog(Example.known(catalog))
-                .withSecrets(usual.secrets())
-                .withAuths(usual.auths())
-                .withToken(usual.token())
-                .withRights(usual.rights())
-                .withRaft(raft.orElse(usual.raft()))
-                .withDatabases(
-                        new Part.Known<>(new Databases(connections, List.of(), false), clock.now()))
-                .withNodes(Example.known(nodes))
-                .withExternal(Example.known(new ExternalMounts(all, List.of())));
+        ClusterSnapshot whole =
+                ClusterSnapshot.awaited(traits, usual.clusterName(), Namespace.ROOT, clock.now())
+                        .withCatalog(Example.known(catalog))
+                        .withSecrets(usual.secrets())
+                        .withAuths(usual.auths())
+                        .withToken(usual.token())
+                        .withRights(usual.rights())
+                        .withRaft(raft.orElse(usual.raft()))
+                        .withDatabases(
+                                new Part.Known<>(
+                                        new Databases(connections, List.of(), false), clock.now()))
+                        .withNodes(Example.known(nodes))
+                        .withExternal(Example.known(new ExternalMounts(all, List.of())));
+        return shown.apply(whole);
     }
 
     Session session() {

@@ -90,12 +90,27 @@ public final class ExternalMountsReader {
                                     .toList();
                         });
         return new ExternalMounts(
-                rows.stream().flatMap(List::stream).toList(),
+                withStandbys(rows.stream().flatMap(List::stream).toList(), nodes),
                 List.copyOf(gaps),
                 nodeByGap,
                 0,
                 forbidden,
                 hosts(asked, nodes));
+    }
+
+    /// Repeats the active node's rows for each performance standby that can be probed. Its own lists would only be copies.
+    private List<Row> withStandbys(List<Row> active, Part<List<Node>> nodes) {
+        List<Row> rows = new ArrayList<>(active);
+        for (Node node : nodes.known().orElse(List.of())) {
+            if (traits.standbys() == Standbys.SHOW_REPLICATED_STATE
+                    && node.role() == NodeRole.PERFORMANCE_STANDBY
+                    && node.failure().isEmpty()) {
+                active.stream()
+                        .filter(row -> !row.node().equals(node.asked()))
+                        .forEach(row -> rows.add(row.at(node.asked())));
+            }
+        }
+        return rows;
     }
 
     /// Lists the nodes that were asked, and those that serve but can't be asked.

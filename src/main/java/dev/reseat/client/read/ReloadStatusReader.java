@@ -6,6 +6,7 @@ import dev.reseat.client.http.RequestFailedException;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.ReloadStatus;
+import dev.reseat.vault.snapshot.Capabilities;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -13,11 +14,13 @@ import tools.jackson.databind.JsonNode;
 /// Reads the status of a cluster-wide reload. Only Vault Enterprise has it, for about half an hour. Others answer 404
 /// (recorded as "reload-status").
 public record ReloadStatusReader(ReadClient client, NodeAddress at, Namespace namespace) {
-    private static final String PATH = "sys/plugins/reload/backend/status";
 
     /// Reads the reports so far. An empty result means that no node has reported yet, or that the id is of a local reload.
     public ReloadStatus read(String reloadId) throws RequestFailedException {
-        ReadRequest q = ReadRequest.get(at, PATH).query("reload_id", reloadId).in(namespace);
+        ReadRequest q =
+                ReadRequest.get(at, Capabilities.REPORTS)
+                        .query("reload_id", reloadId)
+                        .in(namespace);
         List<ReloadStatus.Report> reports = new ArrayList<>();
         JsonNode results = client.ask(q).data().path("results");
         results.properties()

@@ -5,6 +5,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.state.Cell;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.Probe;
@@ -47,6 +48,9 @@ public record ExposedNeighbors(Set<MountLocation> mounts, Set<MountLocation> bes
                 PlannedMount mount = at.mount();
                 NodeAddress node = standbysRun ? at.node().asked() : null;
                 CellState state = at.cell().state();
+                if (neverStarted(run, at)) {
+                    continue;
+                }
                 boolean bad =
                         (state.bad() && !run.cannotSave(at.place()))
                                 || (run.mayHideFailure(at.place())
@@ -81,6 +85,15 @@ public record ExposedNeighbors(Set<MountLocation> mounts, Set<MountLocation> bes
                         .filter(h -> !allRead(h.node(), now.snapshot(), series.last()))
                         .map(Holder::mount)
                         .collect(Collectors.toUnmodifiableSet()));
+    }
+
+    /// A standby that reports that it couldn't start a program has no such process, whatever its replicated list says.
+    private static boolean neverStarted(ReloadRun run, ReloadRun.Placed at) {
+        return run.reports()
+                .of(run.stepOf(at.place()))
+                .flatMap(reports -> reports.errorOf(at.place().node()))
+                .filter(error -> !PluginErrorGuide.mayBePluginsOwn(error))
+                .isPresent();
     }
 
     private static Set<MountLocation> seenBeside(

@@ -54,7 +54,8 @@ public final class Ledger {
                                 later.node(),
                                 false,
                                 later.hides(),
-                                later.tried()));
+                                later.tried(),
+                                later.reports()));
             }
         }
         results.failed().forEach(f -> at(open, f.mount()).add(f));

@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -177,6 +178,7 @@ public record NextStep(
                         .toList();
         return nodes.isEmpty()
                         || mount.elsewhere()
+                        || (!unsaved && traits.standbys() == Standbys.SHOW_REPLICATED_STATE)
                         || (unsaved && !new FailoverCandidates(now.snapshot()).any())
                 ? Optional.empty()
                 : Optional.of(
@@ -273,6 +275,16 @@ public record NextStep(
         Set<MountPath> planned =
                 run.plan().mounts().stream().map(PlannedMount::path).collect(Collectors.toSet());
         steps.sort(Comparator.comparing(s -> Collections.disjoint(s.mounts(), planned)));
+        // Only a global reload brings reports, and reaches the standbys that a failed request has
+        // missed.
+        Set<MountPath> healGlobally = new TreeSet<>();
+        if (run.plan().reporting().applies()
+                || (run.plan().stepsDown()
+                        && run.plan().traits().standbys() == Standbys.SHOW_REPLICATED_STATE)) {
+            healGlobally.addAll(down(run, _ -> true));
+            steps.forEach(s -> healGlobally.addAll(s.mounts()));
+            steps.clear();
+        }
         BitSet stuck = new BitSet();
         failed(run, run::cannotSave).forEach(stuck::or);
         if (!stuck.isEmpty()) {
@@ -286,6 +298,16 @@ public record NextStep(
                             null));
         }
         retry(steps, series, now);
+        steps.forEach(s -> s.mounts().forEach(healGlobally::remove));
+        if (!healGlobally.isEmpty()) {
+            steps.add(
+                    new NextStep(
+                            Kind.HEAL,
+                            List.copyOf(healGlobally),
+                            ReloadScope.GLOBAL,
+                            List.of(),
+                            null));
+        }
         // Other repairs come first, because they restart the same process.
         healNext(steps, now, open.stream().filter(FailedReload::halfStarted));
         goBack(steps, series, now);
@@ -328,7 +350,10 @@ public record NextStep(
 
     /// Retries what the newest run with failures has left. Older runs follow once that is done.
     private static void retry(List<NextStep> steps, RunSeries series, Assessment now) {
-        Set<MountPath> repaired = new HashSet<>(down(series.last(), _ -> true));
+        Set<MountPath> repaired = new HashSet<>();
+        if (!series.last().plan().reporting().applies()) {
+            repaired.addAll(down(series.last(), _ -> true));
+        }
         steps.forEach(s -> repaired.addAll(s.mounts()));
         int before = steps.size();
         for (ReloadRun run : series.current().reversed()) {

@@ -6,6 +6,7 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.RunReporting;
 import dev.reseat.reload.state.StepState;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.answer.Answer;
@@ -38,7 +39,11 @@ public record RunFailures(ReloadRun run, Damage damage) {
                         down.contains(mounts.get(m).path())
                                 || run.cells().countsOfMount(m).failed() > 0)
                 .mapToObj(mounts::get)
-                .findFirst();
+                .findFirst()
+                .or(() ->
+                        run.reports().errors().stream()
+                                .flatMap(e -> e.mounts().stream())
+                                .findFirst());
     }
 
     /// Returns true if the reloaded mounts that are down have started their build, and all are silent.
@@ -117,7 +122,19 @@ public record RunFailures(ReloadRun run, Damage damage) {
                         .findFirst();
     }
 
+    /// Names the nodes on which a reload has failed. After a report that names none, these are all that can have sent it.
     public List<String> failedNodes() {
+        List<String> failed = nodesWithFailedCells();
+        if (!run.plan().reporting().applies()) {
+            return failed;
+        }
+        return Stream.of(failed, damage.nodes(), run.reports().suspects())
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
+    }
+
+    private List<String> nodesWithFailedCells() {
         return IntStream.range(0, run.nodes().size())
                 .filter(n -> run.cells().countsOf(n).failed() > 0)
                 .mapToObj(n -> run.nodes().get(n).name())
@@ -131,7 +148,11 @@ public record RunFailures(ReloadRun run, Damage damage) {
                         .map(s -> s instanceof StepState.Ended(_, Answer.Failed f) ? f : null)
                         .filter(Objects::nonNull)
                         .map(f -> f.items().isEmpty() ? f.words() : f.items().getFirst().cause());
-        return Stream.concat(damage.places().stream().map(Damage.Place::words), answers)
+        return Stream.of(
+                        damage.places().stream().map(Damage.Place::words),
+                        answers,
+                        run.reports().errors().stream().map(RunReporting.ReportedError::words))
+                .flatMap(words -> words)
                 .filter(w -> !w.isBlank())
                 .distinct()
                 .toList();

@@ -8,11 +8,13 @@ import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.plan.ExpectedNodes;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.Cells;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.RunReporting;
 import dev.reseat.reload.state.StepState;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.Cluster;
@@ -110,6 +112,8 @@ public final class CheckAgain {
         Damage.of(recorder.run()).places().stream()
                 .map(p -> new DownMount(p.mount(), p.node(), p.words()))
                 .forEach(d -> down.put(d.key(), d));
+        List<RunReporting.ReportedError> known = recorder.run().reports().errors();
+        new ReportWatcher(cluster, recorder, clock).readOpen(_ -> true);
         List<PlannedNode> nodes = nodes();
         List<Node> listed = cluster.readNodes().known().orElse(List.of());
         new OutageCheck(cluster, recorder, clock).take(listed, () -> true);
@@ -120,7 +124,7 @@ public final class CheckAgain {
             int column = i;
             PlannedNode node = nodes.get(i);
             if (node.unseen() != null) {
-                tasks.add(() -> probeUnreadableNode(node, threads));
+                tasks.add(() -> probeUnreadableNode(column, node, threads));
                 continue;
             }
             Optional<PlannedNode> routed = routed(node, listed);
@@ -143,6 +147,7 @@ public final class CheckAgain {
             tasks.add(() -> probeOtherMounts(otherMounts, nodes.getFirst(), threads));
         }
         recorder.perform(threads, tasks);
+        addReports(known);
         if (!down.isEmpty()) {
             probeRest(listed, threads);
         }
@@ -201,6 +206,33 @@ public final class CheckAgain {
             }
         }
         recorder.perform(threads, tasks);
+    }
+
+    /// Names the reports that are missing, and the reported errors that stand.
+    ///
+    /// @param known the errors from before this check; only the memory knows whether they have ended
+    private void addReports(List<RunReporting.ReportedError> known) {
+        ReloadRun run = recorder.run();
+        run.reports()
+                .fewest()
+                .filter(r -> !r.complete())
+                .ifPresent(r -> untold.add("all nodes: " + r.summary()));
+        for (RunReporting.ReportedError error : run.reports().errors()) {
+            if (!known.contains(error)) {
+                error.mounts()
+                        .forEach(m -> impaired.add(m.path() + " failed on " + error.sender()));
+            }
+        }
+        for (PlannedMount mount : run.plan().mounts()) {
+            failed.getOrDefault(run.plan().locate(mount), List.of()).stream()
+                    .filter(f ->
+                            f.reported()
+                                    && !f.endedBy(
+                                            cluster.readMount(
+                                                    run.nodes().getFirst().asked(), mount.path()),
+                                            run.plan().traits()))
+                    .forEach(f -> impaired.add(mount.path() + " failed on " + f.node().name()));
+        }
     }
 
     private List<String> unconfirmedSoFar() {
@@ -306,6 +338,7 @@ public final class CheckAgain {
                 !activeOnly() && run.nodes().stream().anyMatch(n -> n.role() == NodeRole.ACTIVE);
         return listed.stream()
                 .filter(n -> reached || (hadLead && n.active()))
+                .filter(n -> !ExpectedNodes.runsNoPlugins(run.plan().traits(), n))
                 .filter(n -> !n.absent() && run.nodes().stream().noneMatch(p -> p.is(n)))
                 .toList();
     }
@@ -327,13 +360,28 @@ public final class CheckAgain {
                         (there, mount) -> probe(there, mount, node.name(), node.asked()));
     }
 
-    /// Probes only the mounts that were down at this address. Other answers may come from another node.
-    private void probeUnreadableNode(PlannedNode node, Executor threads) {
-        untold.add(node.name() + ": " + node.unseen());
+    /// Probes a standby that reports. At other addresses it probes only the mounts that were down, because another node may answer.
+    private void probeUnreadableNode(int column, PlannedNode node, Executor threads) {
+        ReloadRun run = recorder.run();
+        if (run.mountsTouchedAt(column).stream()
+                        .anyMatch(
+                                m -> run.reports().of(run.stepOf(new CellRef(m, column))).isEmpty())
+                || !run.plan().reporting().applies()) {
+            untold.add(node.name() + ": " + node.unseen());
+        }
+        BitSet reloaded =
+                run.plan().probedStandbys().contains(column)
+                        ? run.mountsTouchedAt(column)
+                        : new BitSet();
         List<MountLocation> mounts =
-                down.keySet().stream()
-                        .filter(k -> k.node().equals(node.name()))
-                        .map(DownMount.Key::mount)
+                Stream.concat(
+                                down.keySet().stream()
+                                        .filter(k -> k.node().equals(node.name()))
+                                        .map(DownMount.Key::mount),
+                                reloaded.stream()
+                                        .mapToObj(
+                                                m -> run.plan().locate(run.plan().mounts().get(m))))
+                        .distinct()
                         .toList();
         new ProbeRound(cluster, clock, threads)
                 .each(
@@ -362,6 +410,7 @@ public final class CheckAgain {
         }
         if (probe instanceof Probe.Serves) {
             failed.getOrDefault(here, List.of()).stream()
+                    .filter(f -> !f.reported())
                     .filter(f -> !f.node().alone() || f.node().is(node.name(), node.asked()))
                     .filter(f ->
                             !f.endedBy(seen, run.plan().traits())
@@ -385,6 +434,14 @@ public final class CheckAgain {
             }
         }
         return probe;
+    }
+
+    /// Such a node saves through the active one, also if it has led before.
+    private boolean isProbedStandby(String node) {
+        ReloadPlan plan = recorder.run().plan();
+        return recorder.run().takenOver().isEmpty()
+                && plan.probedStandbys().stream()
+                        .anyMatch(n -> plan.nodes().get(n).name().equals(node));
     }
 
     private void forget(MountLocation mount, String node) {
@@ -432,6 +489,7 @@ public final class CheckAgain {
         }
         switch (probe) {
             case Probe.Serves _ -> {}
+            case Probe.CannotSave _ when isProbedStandby(node) -> {}
             case Probe.CannotSave _ -> impaired.add(name + " can’t save on " + node);
             case Probe.Down d ->
                     down.put(new DownMount.Key(mount, node), new DownMount(mount, node, d.words()));

@@ -6,6 +6,7 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;
+import dev.reseat.reload.plan.ExpectedNodes;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.StopConditions;
 import dev.reseat.text.OneLine;
@@ -119,8 +120,10 @@ final class DamageSurvey {
 
     /// Probes all external mounts at all nodes that run plugins.
     void everything() {
-        // A node that is about to restart its core still answers for a moment.
-        clock.pause(WaitTimes.FOR_STANDBYS);
+        if (recorder.run().reports().all().isEmpty()) {
+            // A node that is about to restart its core still answers for a moment.
+            clock.pause(WaitTimes.FOR_STANDBYS);
+        }
         ExternalMounts external = cluster.readExternalMounts();
         ReloadPlan plan = recorder.run().plan();
         Set<MountLocation> mounts = new TreeSet<>(plan.interrupted());
@@ -138,6 +141,8 @@ final class DamageSurvey {
         List<PlannedNode> running =
                 nodes.stream()
                         .filter(n -> others || n.role() == NodeRole.ACTIVE)
+                        .filter(n ->
+                                !ExpectedNodes.runsNoPlugins(recorder.run().plan().traits(), n))
                         .filter(n -> !n.seal().closed() && n.failure().isEmpty())
                         .map(PlannedNode::of)
                         .toList();
@@ -174,14 +179,15 @@ final class DamageSurvey {
         List<Runnable> tasks = new ArrayList<>();
         for (PlannedNode node : nodes) {
             int column = column(node);
-            Set<MountLocation> reloaded = column < 0 ? Set.of() : reloadedAt(column);
+            Set<MountLocation> reloaded = column < 0 ? probedAt(node) : reloadedAt(column);
             List<MountLocation> otherMounts =
                     mounts.stream()
                             .filter(m -> !reloaded.contains(m))
                             .filter(m -> again || !wasDown(m, node))
                             .toList();
             tasks.add(() -> {
-                if (again) {
+                // A standby of Vault Enterprise may redirect for good.
+                if (again && !recorder.run().plan().reporting().applies()) {
                     awaitOwnAnswer(node, mounts);
                 }
                 if (again && column >= 0) {
@@ -236,6 +242,16 @@ final class DamageSurvey {
             }
         }
         return -1;
+    }
+
+    /// Mounts that have their own cells at a standby that reports.
+    private Set<MountLocation> probedAt(PlannedNode node) {
+        ReloadPlan plan = recorder.run().plan();
+        return plan.probedStandbys().stream()
+                .filter(n -> plan.nodes().get(n).name().equals(node.name()))
+                .findFirst()
+                .map(this::reloadedAt)
+                .orElse(Set.of());
     }
 
     /// Mounts of requests that were sent to a node. These have their own cells.

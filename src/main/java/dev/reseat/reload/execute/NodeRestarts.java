@@ -25,6 +25,10 @@ public final class NodeRestarts {
 
     /// Returns false also if the node doesn't tell. Blocks.
     public boolean since(FailedReload failure) {
+        if (failure.reported()) {
+            // Only later reports make up for it.
+            return false;
+        }
         return nodes.stream()
                 .filter(n -> failure.node().is(n) && n.way() == Node.Way.OWN && n.trouble() == null)
                 .findFirst()

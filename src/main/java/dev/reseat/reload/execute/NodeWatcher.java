@@ -239,6 +239,18 @@ public final class NodeWatcher {
         }
     }
 
+    /// Probes the mounts at a standby that reports. Leaves one alone that redirects or gives no answer.
+    void probeStandby() {
+        AtomicBoolean answers = new AtomicBoolean(state().touched());
+        parallel.each(
+                step.mounts(),
+                mount -> {
+                    if (answers.get() && !reader.probe(mount, hangBudget)) {
+                        answers.set(false);
+                    }
+                });
+    }
+
     private static String named(String version) {
         return version.isEmpty() ? "no version" : version;
     }

@@ -6,6 +6,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.Stop;
 import dev.reseat.reload.TokenUses;
+import dev.reseat.reload.plan.ExpectedNodes;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.answer.Part;
@@ -176,7 +177,10 @@ public record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
                                 plan.reachesAll()
                                         && n.failure().isPresent()
                                         && !n.absent()
-                                        && !accepted.contains(n.name()))
+                                        && !accepted.contains(n.name())
+                                        // Its report needs no route.
+                                        && !(plan.reporting().applies()
+                                                && plan.nodes().stream().anyMatch(p -> p.is(n))))
                         .map(Node::name);
         return Stream.concat(planned, reached).distinct().toList();
     }
@@ -196,11 +200,22 @@ public record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
                 .findFirst()
                 .map(name ->
                         "%s wasn’t serving when this plan was made, and would be %s. Review the new plan and try again."
-                                .formatted(name, plan.everywhere() ? "reloaded too" : "left out"));
+                                .formatted(
+                                        name, plan.walksAllNodes() ? "left out" : "reloaded too"));
     }
 
     /// Names the nodes that serve and that the plan should reach, although it doesn't list them.
     static List<String> joined(ReloadPlan plan, List<Node> nodes) {
+        if (plan.reporting().required()) {
+            // The report of such a node could stand in for a missing one.
+            return nodes.stream()
+                    .filter(n ->
+                            !n.absent()
+                                    && !ExpectedNodes.runsNoPlugins(plan.traits(), n)
+                                    && plan.nodes().stream().noneMatch(p -> p.is(n)))
+                    .map(Node::name)
+                    .toList();
+        }
         return nodes.stream()
                 .filter(n ->
                         plan.clusterWide()

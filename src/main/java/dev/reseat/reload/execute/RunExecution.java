@@ -4,7 +4,6 @@ import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.Step;
@@ -16,10 +15,8 @@ import dev.reseat.reload.verdict.StopConditions;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Part;
-import dev.reseat.vault.answer.ReloadStatus;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.PluginProgram;
-import dev.reseat.vault.traits.ServerTraits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +38,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /// However it ends, [FinalCheck] comes before the verdict.
 public final class RunExecution {
     private static final System.Logger LOG = System.getLogger(RunExecution.class.getName());
-    private static final Duration FOLLOW_STATUS = Duration.ofMinutes(5);
+
     private static final Duration BETWEEN_LISTINGS = Duration.ofMillis(250);
     private static final int NOBODY = -1;
     private static final String NOT_WRITTEN =
@@ -173,7 +170,8 @@ public final class RunExecution {
                                         .closed(step))
                         .or(() -> new RunningReloads(cluster, clock).closed(step, () -> !stopAsked))
                         .or(() -> moves().closed(step))
-                        .or(() -> changed(step));
+                        .or(() -> changed(step))
+                        .or(() -> lateError(step));
         if (gate.isPresent()) {
             return stop(gate.get());
         }
@@ -183,6 +181,14 @@ public final class RunExecution {
         logs.open(step, threads);
         // Reading before a large step takes time, so check again if the user stopped the run.
         return !stopAsked || stopByPerson(step);
+    }
+
+    private Optional<Stop> lateError(Step step) {
+        if (!(step instanceof Step.Reload) || !recorder.run().reports().open()) {
+            return Optional.empty();
+        }
+        new ReportWatcher(cluster, recorder, clock).readBefore(step);
+        return StopConditions.badSign(recorder.run(), step.number() - 1);
     }
 
     private ConnectionMoveWatcher moves() {
@@ -239,9 +245,13 @@ public final class RunExecution {
                 };
         tasks.addAll(atEachNode(step, NOBODY, follow));
         recorder.perform(threads, tasks);
+        if (watching) {
+            probeStandbys(step);
+        }
         int asked = plan().askedNode(step);
         if (watching
                 && asked >= 0
+                && !plan().goesThroughProbedStandby(step)
                 && plan().nodes().stream()
                         .noneMatch(n -> n.asked().equals(step.asked()) && n.unseen() == null)) {
             new NodeWatcher(cluster, recorder, clock, threads, step, asked).probeBlindly();
@@ -323,32 +333,21 @@ public final class RunExecution {
             answered.set(clock.elapsed());
             recorder.record((n, at) -> new ReloadEvent.Answered(n, at, step.number(), end));
         }
-        if (answer instanceof Answer.Done done
+        if (answer instanceof Answer.Done
                 && step instanceof Step.Reload
-                && recorder.run().plan().traits().globalScope()
-                        == ServerTraits.GlobalScope.DISPATCHED
-                && recorder.run().plan().choice().scope() == ReloadScope.GLOBAL) {
-            followStatus(done.reloadId(), step);
+                && plan().reporting().applies()) {
+            new ReportWatcher(cluster, recorder, clock).await(step, () -> watching);
         }
     }
 
-    /// Polls the status reports, which have no end marker. Between steps it polls as long as for a late node, because an
-    /// error stops the rest. After the last step it polls for five minutes, or until the user stops watching.
-    private void followStatus(String reloadId, Step step) {
-        boolean last = step.number() == recorder.run().plan().steps().size() - 1;
-        Duration end = clock.elapsed().plus(last ? FOLLOW_STATUS : WaitTimes.FOR_CHANGE);
-        Duration pause = Duration.ofSeconds(1);
-        ReloadStatus known = new ReloadStatus(List.of());
-        while (watching && clock.elapsed().compareTo(end) < 0) {
-            if (cluster.readStatus(reloadId)
-                            instanceof Part.Known<ReloadStatus>(ReloadStatus status, _)
-                    && !status.equals(known)) {
-                known = status;
-                recorder.record((n, at) -> new ReloadEvent.Reported(n, at, status));
-            }
-            clock.pause(pause);
-            pause = pause.compareTo(Duration.ofSeconds(5)) < 0 ? pause.plusSeconds(1) : pause;
-        }
+    private void probeStandbys(Step step) {
+        recorder.perform(
+                threads,
+                plan().probedStandbys().stream()
+                        .<Runnable>map(node ->
+                                new NodeWatcher(cluster, recorder, clock, threads, step, node)
+                                        ::probeStandby)
+                        .toList());
     }
 
     private void giveUpRest(Step step) {

@@ -92,7 +92,7 @@ public final class ExpectedNodes {
     }
 
     /// On Vault Enterprise, only performance standbys run plugins. A node that doesn't answer may be one.
-    private static boolean runsNoPlugins(ServerTraits traits, Node node) {
+    public static boolean runsNoPlugins(ServerTraits traits, Node node) {
         return traits.standbys() == ServerTraits.Standbys.SHOW_REPLICATED_STATE
                 && node.role() == NodeRole.STANDBY
                 && node.failure().isEmpty();

@@ -224,10 +224,7 @@ final class PlanChecks {
                                     ? "This server reloads all nodes, and Reseat checks each of them."
                                     : "This server reloads all nodes.");
             case DISPATCHED -> {
-                found.note(
-                        Code.REPORTS_UNNAMED,
-                        "Other nodes report under IDs that don’t name them, so the best possible verdict is"
-                                + " “sent to cluster”.");
+                new ReportChecks(snapshot, plan.nodes()).addTo(found);
                 if (plan.steps().size() > MANY_GLOBAL) {
                     found.warn(
                             RiskKind.HITS_OTHERS,

@@ -147,7 +147,8 @@ public final class Planner {
                         leftOut,
                         List.of(),
                         List.of(),
-                        connections);
+                        connections,
+                        new ReportChecks(snapshot, nodes).reporting(choice.scope()));
         ReloadPlan located =
                 bare.with(bare.origin(), SharedProcesses.neighbors(assessment, bare), List.of());
         List<Check> checks =

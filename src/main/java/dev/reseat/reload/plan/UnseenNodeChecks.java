@@ -19,6 +19,10 @@ import java.util.Set;
 /// Names the nodes whose results Reseat won't have: those that serve where it can't see them, and those that run nothing now.
 record UnseenNodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
     void add() {
+        if (plan.reporting().applies()) {
+            // See `ReportChecks`.
+            return;
+        }
         unseen();
         if (!plan.origin().unlisted().isEmpty()) {
             add(

@@ -117,7 +117,10 @@ public final class Cells {
     static Cells of(ReloadPlan plan) {
         List<Cell> cells =
                 plan.nodes().stream()
-                        .map(n -> n.whyUnreadable().map(Cell::unknown).orElse(Cell.WAITING))
+                        .map(n ->
+                                plan.reporting().applies()
+                                        ? Cell.WAITING
+                                        : n.whyUnreadable().map(Cell::unknown).orElse(Cell.WAITING))
                         .toList();
         int size = plan.mounts().size();
         Counts counts = Counts.NONE;

@@ -252,7 +252,9 @@ public record ConnectionResults(List<AtNode> all, List<String> untold) {
         }
         return unsure
                 ? new Verdict(
-                        Verdict.Word.ACCEPTED,
+                        mounts.word() == Verdict.Word.VERIFIED
+                                ? Verdict.Word.ACCEPTED
+                                : mounts.word(),
                         Verdict.Detail.UNCONFIRMED,
                         "Not every database connection is known to work. " + mounts.sentence(),
                         remarks,

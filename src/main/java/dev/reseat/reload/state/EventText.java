@@ -56,10 +56,7 @@ public final class EventText {
             case ReloadEvent.Tested e -> tested(e, run);
             case ReloadEvent.GivenUp e -> where(e, e.place(), run) + " gave no result: " + e.why();
             case ReloadEvent.Surveyed e -> surveyed(e, plan);
-            case ReloadEvent.Reported e ->
-                    Plurals.of(e.status().reports().size(), "participant")
-                            + " reported, "
-                            + Plurals.of(e.status().errors(), "error");
+            case ReloadEvent.Reported e -> reported(e, plan);
             case ReloadEvent.TakenOver e ->
                     e.node().isEmpty() ? "No node took over" : e.node() + " is active now";
             case ReloadEvent.CheckedAgain e -> "Checked again: " + checkedAgain(e, plan);
@@ -102,6 +99,16 @@ public final class EventText {
                                 ? " has crashed or stopped"
                                 : " have crashed or stopped");
         return e.leaderless() ? "The cluster has lost its quorum: " + stopped : stopped;
+    }
+
+    private static String reported(ReloadEvent.Reported e, ReloadPlan plan) {
+        ReloadEvent.Poll poll = e.poll();
+        if (poll == null) {
+            return Plurals.of(e.status().reports().size(), "participant")
+                    + " reported, "
+                    + Plurals.of(e.status().errors(), "error");
+        }
+        return StepReports.first(plan, poll).after(e.status(), poll).summary();
     }
 
     private static String logged(ReloadEvent.Logged e, ReloadPlan plan) {
@@ -316,7 +323,7 @@ public final class EventText {
                     switch (e.verdict().word()) {
                         case VERIFIED, ACCEPTED ->
                                 e.verdict().confirmed() ? Weight.GOOD : Weight.NOTABLE;
-                        case DISPATCHED -> Weight.PLAIN;
+                        case DISPATCHED -> e.verdict().confirmed() ? Weight.GOOD : Weight.PLAIN;
                         case LOCAL_ONLY, NOTHING_MATCHED, PARTIAL -> Weight.NOTABLE;
                         case FAILED, REFUSED -> Weight.BAD;
                         case UNKNOWN -> Weight.UNKNOWN;

@@ -8,8 +8,10 @@ import dev.reseat.reload.Step;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Decides the state of a cell from its evidence. Pure, and the only place that returns *verified*.
 public final class Judge {
@@ -39,6 +41,14 @@ public final class Judge {
     /// @param how the state of that step
     CellState of(int mount, int node, Cell cell, Step step, StepState how) {
         String unseen = plan.nodes().get(node).unseen();
+        StepReports reports = facts.reports().get(step.number());
+        Optional<String> error = Optional.ofNullable(reports).flatMap(r -> r.errorOf(node));
+        if (error.isPresent() && !(cell.probe() instanceof Probe.Down)) {
+            return new CellState.Failed(error.get());
+        }
+        if (unseen != null && plan.reporting().applies()) {
+            return byReports(node, cell, how, reports);
+        }
         if (unseen != null) {
             // Whichever node has answered, the mount is down there.
             return cell.probe() instanceof Probe.Down d
@@ -74,6 +84,36 @@ public final class Judge {
             return new CellState.Failed(withLoggedCause(words, node, cell));
         }
         return state.bad() ? state : cell.tests().failure(planned).orElse(state);
+    }
+
+    /// Decides a cell of a node whose readings don't count. A probe that answers proves nothing, because the old build can do that.
+    private CellState byReports(int node, Cell cell, StepState how, @Nullable StepReports reports) {
+        if (!how.touched()) {
+            return new CellState.Waiting();
+        }
+        boolean mayStillReload =
+                plan.nodes().get(node).role() != NodeRole.ACTIVE
+                        && (reports == null
+                                || !(reports.complete() || reports.errorOf(node).isPresent()));
+        if (cell.probe() instanceof Probe.Down d && !(d.silent() && mayStillReload)) {
+            return new CellState.Down(d.words());
+        }
+        if (reports == null) {
+            return how instanceof StepState.Ended e && !(e.answer() instanceof Answer.Done)
+                    ? new CellState.Unknown("only a successful answer leads to the nodes’ reports")
+                    : new CellState.Reloading();
+        }
+        if (reports.succeededAt(node)) {
+            return new CellState.Unverified(
+                    "it has reported success, but doesn’t show what it runs");
+        }
+        if (reports.awaited()) {
+            return new CellState.Reloading();
+        }
+        return new CellState.Unknown(
+                reports.unnamedErrors().isEmpty()
+                        ? "no report is known to be from this node"
+                        : reports.unnamedSenders() + " reported an error, and nothing tells which");
     }
 
     /// Returns true if the node has logged that it restarts its core, where only a failure causes that. A mount whose initialization

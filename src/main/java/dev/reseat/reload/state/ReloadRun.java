@@ -92,9 +92,12 @@ public final class ReloadRun {
     }
 
     public ReloadRun after(ReloadEvent event) {
-        StepFacts now = facts.after(event, this);
-        return new RunFold(new ReloadRun(plan, rules, stepOf, steps, cells, latest, now))
-                .after(event);
+        Optional<StepReports> reported = reports().changedBy(event, this);
+        StepFacts now = reported.map(facts::with).orElse(facts).after(event, this);
+        ReloadRun next =
+                new RunFold(new ReloadRun(plan, rules, stepOf, steps, cells, latest, now))
+                        .after(event);
+        return reported.map(r -> new RunFold(next).reported(r, event)).orElse(next);
     }
 
     ReloadRun with(Cells newCells, List<StepState> newSteps, ReloadEvent event) {
@@ -214,7 +217,14 @@ public final class ReloadRun {
         return Optional.ofNullable(latest.status());
     }
 
+    public RunReporting reports() {
+        return new RunReporting(plan, facts.reports());
+    }
+
     public long reportedErrors() {
+        if (!facts.reports().isEmpty()) {
+            return facts.reports().values().stream().mapToLong(r -> r.status().errors()).sum();
+        }
         return status().map(ReloadStatus::errors).orElse(0L);
     }
 
@@ -296,7 +306,11 @@ public final class ReloadRun {
     /// tell. Every next step and every green verdict rests on this.
     public boolean confirmed(CellRef place) {
         Cell cell = cells.at(place);
-        if (cell.tests().unanswered() || nodes.get(place.node()).unseen() != null) {
+        if (nodes.get(place.node()).unseen() != null) {
+            // Only its report gives such a node this state.
+            return cell.state() instanceof CellState.Unverified;
+        }
+        if (cell.tests().unanswered()) {
             return false;
         }
         return switch (cell.state()) {

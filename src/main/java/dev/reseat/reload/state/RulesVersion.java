@@ -7,7 +7,7 @@ import dev.reseat.vault.traits.ServerTraits;
 /// stored with its verdict, so its report never changes. Every method returns true for [#CURRENT].
 public record RulesVersion(int version) {
     /// Raise this whenever the same events would give another cell or verdict.
-    public static final RulesVersion CURRENT = new RulesVersion(12);
+    public static final RulesVersion CURRENT = new RulesVersion(13);
 
     /// Returns true if a reading counts only together with a probe that answers. Earlier rules trusted more and more readings.
     ///

@@ -84,6 +84,19 @@ final class RunFold {
         };
     }
 
+    /// Judges the cells of a step again that depend on its reports.
+    ReloadRun reported(StepReports reports, ReloadEvent event) {
+        Step step = plan.steps().get(reports.poll().step());
+        StepState how = run.steps().get(step.number());
+        Judge judge = new Judge(run);
+        Cells.CellChange judgeAgain =
+                (m, n, cell) ->
+                        plan.nodes().get(n).unseen() != null || reports.errorOf(n).isPresent()
+                                ? cell.to(judge.of(m, n, cell, step, how), event)
+                                : cell;
+        return run.withCells(run.cells().withAll(step.mounts(), judgeAgain));
+    }
+
     /// After the verdict, somebody may have repaired a mount that was down.
     private Cell probed(ReloadEvent.Probed event) {
         Cell old = run.cells().at(event.place());

@@ -23,16 +23,24 @@ import java.util.Optional;
 /// @param failures by step
 /// @param lagging the newest event for each step that a standby hasn't received
 /// @param former the first error of each reloaded mount that didn't work when a node lost its lead
+/// @param reports by step
 public record StepFacts(
         Optional<Instant> sent,
         Duration took,
         Duration slowest,
         Map<Integer, NamedFailures> failures,
         Map<AtNode, ReloadEvent.RaftChecked> lagging,
-        Map<MountPath, FormerError> former) {
+        Map<MountPath, FormerError> former,
+        Map<Integer, StepReports> reports) {
     static final StepFacts NONE =
             new StepFacts(
-                    Optional.empty(), Duration.ZERO, Duration.ZERO, Map.of(), Map.of(), Map.of());
+                    Optional.empty(),
+                    Duration.ZERO,
+                    Duration.ZERO,
+                    Map.of(),
+                    Map.of(),
+                    Map.of(),
+                    Map.of());
 
     private static final Duration LONGEST = Duration.ofSeconds(90);
 
@@ -47,7 +55,8 @@ public record StepFacts(
         ReloadPlan plan = run.plan();
         return switch (event) {
             case ReloadEvent.Sent e ->
-                    new StepFacts(Optional.of(e.at()), took, slowest, failures, lagging, former);
+                    new StepFacts(
+                            Optional.of(e.at()), took, slowest, failures, lagging, former, reports);
             case ReloadEvent.Answered e
                     when plan.steps().get(e.step()) instanceof Step.Reload step -> {
                 Map<Integer, NamedFailures> named = new HashMap<>(failures);
@@ -62,18 +71,27 @@ public record StepFacts(
                         Collections.max(List.of(slowest, each)),
                         Map.copyOf(named),
                         lagging,
-                        former);
+                        former,
+                        reports);
             }
             case ReloadEvent.RaftChecked e -> {
                 Map<AtNode, ReloadEvent.RaftChecked> now = new HashMap<>(lagging);
                 now.compute(new AtNode(e.step(), e.node()), (_, _) -> e.reached() ? null : e);
-                yield new StepFacts(sent, took, slowest, failures, Map.copyOf(now), former);
+                yield new StepFacts(
+                        sent, took, slowest, failures, Map.copyOf(now), former, reports);
             }
             case ReloadEvent.TakenOver _
                     when run.rules().keepsErrorAfterFailover() && run.verdict().isEmpty() ->
-                    new StepFacts(sent, took, slowest, failures, lagging, withErrorsOf(run));
+                    new StepFacts(
+                            sent, took, slowest, failures, lagging, withErrorsOf(run), reports);
             default -> this;
         };
+    }
+
+    StepFacts with(StepReports changed) {
+        Map<Integer, StepReports> all = new HashMap<>(reports);
+        all.put(changed.poll().step(), changed);
+        return new StepFacts(sent, took, slowest, failures, lagging, former, Map.copyOf(all));
     }
 
     private Map<MountPath, FormerError> withErrorsOf(ReloadRun run) {

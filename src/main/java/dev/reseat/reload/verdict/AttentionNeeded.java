@@ -21,6 +21,7 @@ public final class AttentionNeeded {
 
     private static boolean dispatched(ReloadRun run, Verdict verdict) {
         return verdict.word() == Verdict.Word.DISPATCHED
+                && verdict.detail() != Verdict.Detail.UNCONFIRMED
                 && !ConnectionResults.of(run).open()
                 && StopConditions.after(run, run.steps().size() - 1).isEmpty();
     }

@@ -16,7 +16,9 @@ import dev.reseat.reload.state.Cells;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.ReloadRun.Placed;
+import dev.reseat.reload.state.RunReporting;
 import dev.reseat.reload.state.StepFacts.FormerError;
+import dev.reseat.reload.state.StepReports;
 import dev.reseat.text.OneLine;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.NodeAddress;
@@ -55,15 +57,20 @@ public record ReloadResults(
     /// @param connection empty for a mount
     /// @param everywhere true if the mount was reloaded well on every node of the cluster
     /// @param heard true if the node's own answer or log would have told of a failure
+    /// @param reports the number of nodes that have reported on it; 0 if it rests on no reports
     public record Success(
             MountLocation mount,
             String connection,
             FailedReload.At node,
             boolean everywhere,
             boolean heard,
-            PluginBuild build) {
+            PluginBuild build,
+            int reports) {
         /// Returns true if this reload has replaced the process of an earlier one of the same mount.
         public boolean reaches(FailedReload earlier) {
+            if (earlier.reported() && (earlier.tried(build) || !connection.isEmpty())) {
+                return reports >= earlier.reports();
+            }
             if (earlier.hides() && earlier.tried(build)) {
                 return heard && earlier.node().is(node.name(), node.asked());
             }
@@ -76,6 +83,7 @@ public record ReloadResults(
         ReloadResults results =
                 new ReloadResults(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         results.addCells(run);
+        results.addReports(run);
         results.addNeighbors(run);
         results.addConnections(run);
         return new ReloadResults(
@@ -85,7 +93,12 @@ public record ReloadResults(
     }
 
     private void addCells(ReloadRun run) {
-        List<Placed> cells = run.placedCells().filter(p -> run.touched(p.place())).toList();
+        List<Placed> cells =
+                run.placedCells()
+                        .filter(p -> run.touched(p.place()))
+                        .filter(p ->
+                                reports(run, p).flatMap(r -> r.errorOf(p.place().node())).isEmpty())
+                        .toList();
         Set<Integer> explained =
                 cells.stream()
                         .filter(p ->
@@ -107,7 +120,8 @@ public record ReloadResults(
                                 at(run, p.node()),
                                 everywhere(run, p.place().mount()),
                                 asked(run, p) || p.cell().log().proves(),
-                                ReloadPlan.starts(run.plan().choice(), p.mount())));
+                                ReloadPlan.starts(run.plan().choice(), p.mount()),
+                                0));
             } else if (!p.cell().state().bad() && run.hasStopped(p.node().name())) {
                 failed.add(failure(run, p, Sign.SUSPECTED, "the node stopped during this reload"));
             } else if (!p.cell().state().bad()
@@ -121,6 +135,46 @@ public record ReloadResults(
                 failure(run, p, explained.contains(run.stepOf(p.place()))).ifPresent(failed::add);
             }
         }
+    }
+
+    private static Optional<StepReports> reports(ReloadRun run, Placed p) {
+        return run.reports().of(run.stepOf(p.place()));
+    }
+
+    /// Adds one result for each mount on which nodes have reported.
+    private void addReports(ReloadRun run) {
+        List<RunReporting.ReportedError> errors = run.reports().errors();
+        for (Placed p :
+                run.placedCells()
+                        .filter(p -> reports(run, p).isPresent() && asked(run, p))
+                        .toList()) {
+            StepReports reports = reports(run, p).orElseThrow();
+            if (reports.failed()) {
+                errors.stream()
+                        .filter(e -> e.step() == run.stepOf(p.place()))
+                        .forEach(e -> failed.add(reported(run, p, e, reports.count())));
+            } else if (reports.count() > 0
+                    && (succeeded(run, p)
+                            || (p.node().unseen() != null && !p.cell().state().bad()))) {
+                succeeded.add(
+                        new Success(
+                                run.plan().locate(p.mount()),
+                                "",
+                                at(run, p.node()),
+                                false,
+                                true,
+                                ReloadPlan.starts(run.plan().choice(), p.mount()),
+                                reports.count()));
+            }
+        }
+    }
+
+    private static FailedReload reported(
+            ReloadRun run, Placed active, RunReporting.ReportedError error, int count) {
+        FailedReload failure = failure(run, active, Sign.NAMED, error.words());
+        boolean unread = active.cell().seen() == null && active.mount().changes();
+        return failure.reportedBy(
+                error.sender(), count, unread ? Set.of(failure.tried()) : failure.showed());
     }
 
     private static FailedReload unanswered(ReloadRun run, Placed p) {
@@ -161,7 +215,8 @@ public record ReloadResults(
                 end(run),
                 sentence(down.words()),
                 run.plan().id().value(),
-                false);
+                false,
+                0);
     }
 
     private void addConnections(ReloadRun run) {
@@ -189,7 +244,8 @@ public record ReloadResults(
                                 about.node(),
                                 true,
                                 true,
-                                about.tried()));
+                                about.tried(),
+                                0));
             }
         }
         for (PlannedConnection c : lost) {
@@ -230,7 +286,8 @@ public record ReloadResults(
                 end(run),
                 sentence(result.reason()),
                 run.plan().id().value(),
-                false);
+                false,
+                0);
     }
 
     /// Finds the mounts whose new build may have started at the asked node, and failed afterwards. Standbys follow such a reload.
@@ -354,7 +411,8 @@ public record ReloadResults(
                 end(run),
                 sentence(words),
                 plan.id().value(),
-                hides);
+                hides,
+                0);
     }
 
     /// A failure counts from the end of its run, because a standby can restart its plugins as a part of it.

@@ -28,6 +28,7 @@ public final class StopConditions {
                         stop(
                                 Code.UNCONFIRMED,
                                 first(run, number, place -> unconfirmed(run, place))))
+                .or(() -> stop(Code.UNCONFIRMED, missingReports(run)))
                 .or(() -> stop(Code.UNCONFIRMED, silent(run)))
                 .or(() -> stop(Code.UNCONFIRMED, uncheckedConnection(run)));
     }
@@ -81,7 +82,13 @@ public final class StopConditions {
 
     private static Optional<String> reported(ReloadRun run) {
         return run.reportedErrors() > 0
-                ? Optional.of("a participant reported an error.")
+                ? Optional.of("a node reported an error.")
+                : Optional.empty();
+    }
+
+    private static Optional<String> missingReports(ReloadRun run) {
+        return run.reports().unconfirmed()
+                ? run.reports().fewest().map(r -> r.summary() + ".")
                 : Optional.empty();
     }
 
@@ -108,7 +115,9 @@ public final class StopConditions {
                 plan.nodes().get(place.node()).unseen() == null
                         ? run.confirmed(place) || revivedAsPredicted(run, place)
                         : place.node() != plan.askedNode(plan.steps().get(run.stepOf(place)))
-                                || run.cells().at(place).probe() != null;
+                                || run.cells().at(place).probe() != null
+                                || plan.goesThroughProbedStandby(
+                                        plan.steps().get(run.stepOf(place)));
         return fine ? Optional.empty() : Optional.of("couldn’t be checked on");
     }
 

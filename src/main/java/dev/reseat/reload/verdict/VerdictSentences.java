@@ -7,6 +7,7 @@ import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Remark;
 import dev.reseat.reload.Remark.Topic;
+import dev.reseat.reload.Reporting;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.Stop;
 import dev.reseat.reload.Verdict;
@@ -16,12 +17,12 @@ import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.StepFacts.FormerError;
+import dev.reseat.reload.state.StepReports;
 import dev.reseat.reload.state.StepState;
 import dev.reseat.reload.state.UnconfirmedNodes;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Probe;
-import dev.reseat.vault.answer.ReloadStatus;
 import dev.reseat.vault.plugins.PluginBuild;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -181,6 +182,10 @@ final class VerdictSentences {
         if (!damage.none()) {
             return (damage.sentence(plan.origin().namespace()) + ". " + unsaved).strip();
         }
+        Optional<String> reported = reportedFailure();
+        if (reported.isPresent()) {
+            return (reported.get() + " " + unsaved).strip();
+        }
         List<CellRef> bad = touched.stream().filter(this::bad).toList();
         if (!bad.isEmpty()) {
             if (bad.stream().allMatch(run::failsTest)) {
@@ -221,10 +226,42 @@ final class VerdictSentences {
                 + (places.size() == 1 ? "" : " and " + (places.size() - 1) + " more");
     }
 
-    String dispatched() {
-        ReloadStatus s = run.status().orElse(new ReloadStatus(List.of()));
-        return "Sent to the cluster. %s reported, %s with errors."
-                .formatted(Plurals.of(s.reports().size(), "participant"), s.errors());
+    String dispatched(Verdict.Detail detail) {
+        StepReports reports = run.reports().fewest().orElse(null);
+        if (reports == null) {
+            return "Sent to the cluster. The nodes’ reports weren’t counted.";
+        }
+        if (detail == Verdict.Detail.REPORTED) {
+            return reports.progress() + " success.";
+        }
+        if (reports.complete()) {
+            return whyUnconfirmed() + " " + reports.progress() + " success.";
+        }
+        String sent = detail == Verdict.Detail.UNCONFIRMED ? "" : "Sent to the cluster. ";
+        String doubt =
+                plan.reporting().mode() == Reporting.Mode.UNCOUNTED
+                        ? " Reseat can’t tell how many are missing."
+                        : "";
+        return sent + reports.summary() + "." + doubt;
+    }
+
+    /// Says which mounts have failed by the nodes' reports, and where.
+    private Optional<String> reportedFailure() {
+        List<CellRef> failed =
+                touched.stream()
+                        .filter(p ->
+                                run.reports()
+                                        .of(run.stepOf(p))
+                                        .filter(StepReports::failed)
+                                        .isPresent())
+                        .toList();
+        return failed.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "%s failed on %s."
+                                .formatted(
+                                        mounts(failed),
+                                        Plurals.some(run.reports().failedSenders())));
     }
 
     /// Says how far a plan came in which nothing failed.
@@ -292,6 +329,12 @@ final class VerdictSentences {
 
     /// Says what the nodes have shown that answered for all their mounts. Empty if none has.
     private String seen() {
+        if (plan.reporting().applies()) {
+            // A stop for missing reports counts them itself.
+            return run.reports().unconfirmed()
+                    ? ""
+                    : run.reports().fewest().map(r -> r.summary() + ".").orElse("");
+        }
         Set<Integer> unsure =
                 touched.stream()
                         .filter(p -> !run.confirmed(p))
@@ -445,6 +488,9 @@ final class VerdictSentences {
         TestSentences.of(run).forEach(other);
         downMounts(word).ifPresent(text -> lines.add(new Remark(Topic.DOWN, text)));
         lines.add(run.logs().remark());
+        run.reports().all().stream()
+                .filter(StepReports::failed)
+                .forEach(r -> other.accept(r.summary() + "."));
         lagging().ifPresent(other);
         failedBeside().ifPresent(other);
         unmounted().ifPresent(other);
@@ -504,6 +550,7 @@ final class VerdictSentences {
                             && (stop.code() == Stop.Code.CONNECTION_DOWN
                                     || !damage.none()
                                     || someBad()
+                                    || !run.reports().errors().isEmpty()
                                     || !refusals().isEmpty());
             case CRASH -> stop.code() == Stop.Code.PROGRAM_CLOSED && cutOff();
             case GATE -> newActive().isPresent();
@@ -570,6 +617,9 @@ final class VerdictSentences {
         touched.stream()
                 .filter(p -> !run.confirmed(p) && !bad(p) && !run.behind(p))
                 .filter(p -> run.errorBeforeFailover(p).isEmpty())
+                .filter(p ->
+                        run.nodes().get(p.node()).unseen() == null
+                                || run.reports().of(run.stepOf(p)).isEmpty())
                 .map(p -> run.nodes().get(p.node()))
                 .filter(n -> !n.needsRestart())
                 .forEach(n -> unseen.add(n.name()));

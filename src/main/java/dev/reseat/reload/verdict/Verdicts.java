@@ -1,5 +1,6 @@
 package dev.reseat.reload.verdict;
 
+import dev.reseat.reload.state.StepReports;
 import static dev.reseat.reload.Verdict.Word.ACCEPTED;
 import static dev.reseat.reload.Verdict.Word.DISPATCHED;
 import static dev.reseat.reload.Verdict.Word.FAILED;
@@ -112,7 +113,8 @@ public final class Verdicts {
             return verdict(PARTIAL, sentences.trouble() + sentences.failover());
         }
         if (!run.finished()) {
-            return verdict(PARTIAL, held(Detail.UNFINISHED), sentences.unfinished());
+            Detail why = run.reports().unconfirmed() ? Detail.UNCONFIRMED : Detail.UNFINISHED;
+            return verdict(PARTIAL, held(why), sentences.unfinished());
         }
         if (PendingVersions.of(run).any(PendingVersions.By.SOMEBODY_ELSE)) {
             return verdict(PARTIAL, "Somebody else has changed a version during this reload.");
@@ -121,7 +123,8 @@ public final class Verdicts {
             return verdict(LOCAL_ONLY, sentences.localOnly());
         }
         if (dispatched()) {
-            return verdict(DISPATCHED, sentences.dispatched());
+            Detail detail = byReports();
+            return verdict(DISPATCHED, detail, sentences.dispatched(detail));
         }
         if (UnconfirmedNodes.any(run)) {
             return verdict(ACCEPTED, Detail.UNCONFIRMED, sentences.unconfirmed());
@@ -133,6 +136,15 @@ public final class Verdicts {
                         ACCEPTED,
                         verified > 0 ? Detail.PARTLY_VERIFIED : Detail.NONE,
                         sentences.responding());
+    }
+
+    private Detail byReports() {
+        if (plan.reporting().counted()
+                && run.reports().fewest().filter(StepReports::complete).isPresent()
+                && !UnconfirmedNodes.any(run)) {
+            return Detail.REPORTED;
+        }
+        return plan.reporting().required() ? Detail.UNCONFIRMED : Detail.NONE;
     }
 
     private Detail held(Detail otherwise) {

@@ -16,6 +16,7 @@ public final class NodeBar extends Pane {
     private static final List<CellStatus> ORDER =
             List.of(
                     CellStatus.VERIFIED,
+                    CellStatus.REPORTED,
                     CellStatus.UNVERIFIED,
                     CellStatus.UNCONFIRMED,
                     CellStatus.FAILED,

@@ -133,6 +133,7 @@ public final class CurrentSnapshot {
                 .withToken(newer(before.token(), now.token()))
                 .withRights(newer(before.rights(), now.rights()))
                 .withRaft(newer(before.raft(), now.raft()))
+                .withReplication(newer(before.replication(), now.replication()))
                 .withDatabases(newer(before.databases(), now.databases()))
                 .withExternal(newer(before.everywhere(), now.everywhere()));
     }

@@ -1,8 +1,10 @@
 package dev.reseat.ui.text;
 
+import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.state.Cell;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.StepReports;
 import dev.reseat.text.Plurals;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -26,6 +28,10 @@ public final class CellBadge {
     public static String ofMount(ReloadRun run, int mount) {
         StatusCounts cells = StatusCounts.ofMount(run, mount);
         CellStatus worst = cells.together();
+        if (worst == CellStatus.FAILED && failedByReport(run, mount)) {
+            return Messages.text(
+                    "board.stage.on", worst.word(), Plurals.some(run.reports().failedSenders()));
+        }
         if (cells.count(worst) == cells.all() || worst == CellStatus.UNVERIFIED) {
             return worst.word();
         }
@@ -44,6 +50,13 @@ public final class CellBadge {
                 "board.stage.on",
                 worst.word(),
                 nodes.size() == 1 ? nodes.getFirst() : Plurals.of(nodes.size(), "node"));
+    }
+
+    static boolean failedByReport(ReloadRun run, int mount) {
+        return run.reports()
+                .of(run.stepOf(new ReloadEvent.CellRef(mount, 0)))
+                .filter(StepReports::failed)
+                .isPresent();
     }
 
     private static String why(ReloadRun run, Cell cell) {

@@ -12,6 +12,8 @@ public enum CellStatus {
     WAITING("reload.cell.waiting", Tone.NEUTRAL),
     /// The node's own report verifies the reload.
     VERIFIED("board.stage.verified", Tone.SUCCESS),
+    /// The node has reported success on a global reload of Vault Enterprise.
+    REPORTED("reload.cell.reported", Tone.SUCCESS),
     /// The mount responds after the reload, but nothing shows its restart.
     UNVERIFIED("reload.cell.responds", Tone.SUCCESS_OUTLINE),
     /// The server reports success, but the node hasn't shown that the reviewed build works.
@@ -39,8 +41,8 @@ public enum CellStatus {
         return switch (state) {
             case CellState.Waiting _ -> over || run.stopped().isPresent() ? NOT_RELOADED : WAITING;
             case CellState.Reloading _ -> over ? UNKNOWN : RELOADING;
-            case CellState.Verified _ -> VERIFIED;
-            case CellState.Unverified _ -> UNVERIFIED;
+            case CellState.Verified _ -> VERIFIED.in(run);
+            case CellState.Unverified _ -> UNVERIFIED.in(run);
             case CellState.Failed _ -> FAILED;
             case CellState.Down _ -> DOWN;
             case CellState.Unknown _ -> UNKNOWN;
@@ -51,10 +53,15 @@ public enum CellStatus {
     public static CellStatus of(ReloadRun run, int mount, int node) {
         CellStatus status = of(run, run.cells().at(mount, node).state());
         boolean doubt =
-                status == UNVERIFIED
+                run.cells().at(mount, node).state() instanceof CellState.Unverified
                         && run.verdict().isPresent()
                         && !run.confirmed(new CellRef(mount, node));
         return doubt ? UNCONFIRMED : status;
+    }
+
+    /// Returns this good state, unless the run goes by reports. All its nodes then have the same word.
+    CellStatus in(ReloadRun run) {
+        return run.plan().reporting().counted() ? REPORTED : this;
     }
 
     public String word() {
@@ -71,7 +78,7 @@ public enum CellStatus {
     }
 
     public boolean done() {
-        return this == VERIFIED || this == UNVERIFIED || this == UNCONFIRMED;
+        return this == VERIFIED || this == REPORTED || this == UNVERIFIED || this == UNCONFIRMED;
     }
 
     public boolean bad() {

@@ -130,7 +130,7 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
             case DOWN, FAILED -> 0;
             case UNKNOWN, UNCONFIRMED -> 1;
             case RELOADING -> 2;
-            case WAITING, NOT_RELOADED, UNVERIFIED, VERIFIED -> 3;
+            case WAITING, NOT_RELOADED, UNVERIFIED, VERIFIED, REPORTED -> 3;
         };
     }
 
@@ -151,7 +151,7 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
             case DOWN, FAILED -> Messages.text("run.withFailures");
             case WAITING, NOT_RELOADED -> Messages.text("run.unfinished");
             case UNKNOWN -> CellStatus.UNKNOWN.word();
-            case RELOADING, UNCONFIRMED, UNVERIFIED, VERIFIED -> word;
+            case RELOADING, UNCONFIRMED, UNVERIFIED, VERIFIED, REPORTED -> word;
         };
     }
 

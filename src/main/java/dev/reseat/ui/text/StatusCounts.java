@@ -4,6 +4,7 @@ import static dev.reseat.ui.text.CellStatus.DOWN;
 import static dev.reseat.ui.text.CellStatus.FAILED;
 import static dev.reseat.ui.text.CellStatus.NOT_RELOADED;
 import static dev.reseat.ui.text.CellStatus.RELOADING;
+import static dev.reseat.ui.text.CellStatus.REPORTED;
 import static dev.reseat.ui.text.CellStatus.UNCONFIRMED;
 import static dev.reseat.ui.text.CellStatus.UNKNOWN;
 import static dev.reseat.ui.text.CellStatus.UNVERIFIED;
@@ -25,8 +26,8 @@ public final class StatusCounts {
         return new StatusCounts()
                 .add(CellStatus.of(run, new CellState.Waiting()), c.waiting())
                 .add(CellStatus.of(run, new CellState.Reloading()), c.reloading())
-                .add(VERIFIED, c.verified())
-                .add(UNVERIFIED, c.unverified())
+                .add(VERIFIED.in(run), c.verified())
+                .add(UNVERIFIED.in(run), c.unverified())
                 .add(FAILED, c.failed())
                 .add(DOWN, c.down())
                 .add(UNKNOWN, c.unknown());
@@ -37,6 +38,10 @@ public final class StatusCounts {
         Cells.Counts c = run.cells().countsOfMount(mount);
         if (!run.touched(mount)) {
             return of(run, new Cells.Counts(c.all(), 0, 0, 0, 0, 0, 0));
+        }
+        if (c.failed() + c.down() == 0 && CellBadge.failedByReport(run, mount)) {
+            // Nothing tells which node has failed, but the mount has.
+            return of(run, c).add(FAILED, 1).add(c.unknown() > 0 ? UNKNOWN : RELOADING, -1);
         }
         if (c.unverified() == 0 || run.verdict().isEmpty()) {
             return of(run, c);
@@ -52,6 +57,7 @@ public final class StatusCounts {
     public StatusCounts unconfirmed() {
         counts.put(UNCONFIRMED, good());
         counts.remove(VERIFIED);
+        counts.remove(REPORTED);
         counts.remove(UNVERIFIED);
         return this;
     }
@@ -70,7 +76,7 @@ public final class StatusCounts {
     }
 
     int good() {
-        return count(VERIFIED) + count(UNVERIFIED) + count(UNCONFIRMED);
+        return count(VERIFIED) + count(REPORTED) + count(UNVERIFIED) + count(UNCONFIRMED);
     }
 
     /// Returns the summary state. Failures take precedence, and nothing counts as done until everything is.
@@ -83,7 +89,8 @@ public final class StatusCounts {
                         WAITING,
                         NOT_RELOADED,
                         UNCONFIRMED,
-                        UNVERIFIED)
+                        UNVERIFIED,
+                        REPORTED)
                 .filter(s -> count(s) > 0)
                 .findFirst()
                 .orElse(VERIFIED);

@@ -65,7 +65,12 @@ public final class VerdictBadge {
             case REFUSED -> Tone.DANGER_OUTLINE;
             case NOTHING_MATCHED, PARTIAL, LOCAL_ONLY -> Tone.ATTENTION;
             case FAILED -> Tone.DANGER;
-            case DISPATCHED -> Tone.NEUTRAL;
+            case DISPATCHED ->
+                    switch (detail) {
+                        case REPORTED -> Tone.SUCCESS;
+                        case UNCONFIRMED -> Tone.ATTENTION;
+                        default -> Tone.NEUTRAL;
+                    };
             case ACCEPTED ->
                     detail == Verdict.Detail.UNCONFIRMED ? Tone.ATTENTION : Tone.SUCCESS_OUTLINE;
             case VERIFIED -> Tone.SUCCESS;

@@ -18,6 +18,9 @@ public record Capabilities(Map<String, Set<String>> byPath) {
     /// The path on which a reload needs `update`.
     public static final String RELOAD = "sys/plugins/reload/backend";
 
+    /// The path on which the reports of Vault Enterprise need `read`.
+    public static final String REPORTS = RELOAD + "/status";
+
     /// The path on which a step-down needs `update` and `sudo`. Only the root namespace has it.
     public static final String STEP_DOWN = "sys/step-down";
 
@@ -49,6 +52,7 @@ public record Capabilities(Map<String, Set<String>> byPath) {
     public static List<String> paths() {
         return List.of(
                 RELOAD,
+                REPORTS,
                 "sys/plugins/catalog",
                 "sys/plugins/pins",
                 "sys/mounts",

@@ -80,6 +80,10 @@ public record ExternalMounts(
             this(node, mount, plugin, running, "", false);
         }
 
+        public Row at(NodeAddress other) {
+            return new Row(other, mount, plugin, running, down, cannotSave, unanswered, setTo);
+        }
+
         public Row withRunning(PluginBuild build) {
             return new Row(node, mount, plugin, build, down, cannotSave, unanswered, setTo);
         }

@@ -28,6 +28,7 @@ import java.util.Set;
 /// @param words the server's error text, on one line
 /// @param run the ID of the run
 /// @param hides true if a standby has answered with an error that it would hide in a cluster-wide reload
+/// @param reports the number of nodes that had reported, if the error is from a report of Vault Enterprise; otherwise 0
 public record FailedReload(
         MountLocation mount,
         String connection,
@@ -40,7 +41,8 @@ public record FailedReload(
         Instant at,
         String words,
         String run,
-        boolean hides) {
+        boolean hides,
+        int reports) {
     /// After this time somebody else may have repaired the mount unseen.
     public static final Duration RECENT = Duration.ofHours(24);
 
@@ -119,7 +121,32 @@ public record FailedReload(
                 at,
                 words,
                 run,
-                false);
+                false,
+                0);
+    }
+
+    /// Returns the same for an error in a report. The sender may serve the old build, so no reading or probe of it ends that.
+    ///
+    /// @param builds those that the active node may show until somebody goes back
+    public FailedReload reportedBy(String sender, int count, Set<PluginBuild> builds) {
+        return new FailedReload(
+                mount,
+                connection,
+                accessor,
+                plugin,
+                new At(sender, new NodeAddress(""), false),
+                tried,
+                builds,
+                sign,
+                at,
+                words,
+                run,
+                false,
+                count);
+    }
+
+    public boolean reported() {
+        return reports > 0;
     }
 
     public boolean recentAt(Instant time) {
@@ -169,6 +196,9 @@ public record FailedReload(
     /// Returns true if the mount has started since, or was down and answers. It may have failed again then: a plugin that can't
     /// initialize looks the same.
     public boolean fadedBy(MountReading seen, Probe probe, ServerTraits traits) {
+        if (reported()) {
+            return false;
+        }
         boolean answers = probe instanceof Probe.Serves || probe instanceof Probe.CannotSave;
         return (sign == Sign.DOWN && answers)
                 || (seen instanceof MountReading.Own own && restarted(own, traits));

@@ -40,7 +40,10 @@ final class NodeStates {
                 .forEach(
                         n -> nodes.merge(n.asked(), n, (one, other) -> one.active() ? one : other));
         for (Row row : snapshot.external().rows()) {
-            rows.computeIfAbsent(row.mount(), _ -> new ArrayList<>()).add(row);
+            // A performance standby may redirect each probe, so its silence is only a note.
+            if (!replicated(row) || row.unanswered().isEmpty()) {
+                rows.computeIfAbsent(row.mount(), _ -> new ArrayList<>()).add(row);
+            }
         }
     }
 
@@ -126,7 +129,7 @@ final class NodeStates {
                             : NodeReports.joined(names(down)),
                     down.getFirst().down());
         }
-        if (reported.stream().anyMatch(Row::cannotSave)) {
+        if (reported.stream().anyMatch(r -> r.cannotSave() && !replicated(r))) {
             return new MountState.CannotSave(
                     "It was down when the active node took over. It responds again, but can’t save anything until"
                             + " another node is active. Without another node, restart the server.");
@@ -135,11 +138,19 @@ final class NodeStates {
         // about the active node.
         boolean current =
                 reported.stream().anyMatch(r -> active(r) && r.running().equals(mount.running()));
-        List<Row> others = where(reported, r -> !r.running().equals(mount.running()));
+        List<Row> others =
+                where(reported, r -> !replicated(r) && !r.running().equals(mount.running()));
         if (!current || others.isEmpty() || !(own instanceof MountState.InOrder)) {
             return own;
         }
         return new MountState.Differs(names(others), difference(mount, others));
+    }
+
+    private boolean replicated(Row row) {
+        Node node = nodes.get(row.node());
+        return traits.standbys() == ServerTraits.Standbys.SHOW_REPLICATED_STATE
+                && node != null
+                && node.role() == NodeRole.PERFORMANCE_STANDBY;
     }
 
     private boolean active(Row row) {

@@ -233,10 +233,10 @@ class CellAfterAnswerTest {
                         .read(0, 1, OLD)
                         .step(0, DONE)
                         .read(0, 1, NEW)
-                        .probed(0, 1, SERVES);
+                        .probed(0, 1, SERVES)
+                        .reported();
 
         assertInstanceOf(CellState.Unknown.class, told.run().cells().at(0, 1).state());
-        assertEquals(0, told.run().cells().at(0, 1).evidence(), "nothing carries it");
     }
 
     @Test

@@ -134,7 +134,8 @@ class VerdictSentencesTest {
                                 .run());
 
         assertEquals(
-                "Sent to the cluster. 2 participants reported, 0 with errors.", verdict.sentence());
+                "Sent to the cluster. 2 nodes have reported. Reseat can’t tell how many are missing.",
+                verdict.sentence());
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.reseat.ui.state;
 
+import dev.reseat.fakes.Example;
+import dev.reseat.vault.snapshot.Replication;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,9 +26,11 @@ class CurrentSnapshotTest {
 
     @Test
     void whatIsAwaitedInARefreshStaysWhatItWas() {
-        snapshots.publish(SampleCluster.full());
+        Part<Replication> replication = Example.known(new Replication(List.of(), List.of()));
+        snapshots.publish(SampleCluster.full().withReplication(replication));
         snapshots.publish(SampleCluster.awaited());
         assertEquals(SampleCluster.full().secrets(), shown().secrets());
+        assertEquals(replication, shown().replication());
     }
 
     @Test

@@ -129,7 +129,7 @@ class ScopeJourneyTest {
     @Test
     void vaultEnterpriseRefusesNodeByNode() {
         WindowParts parts = open(Example.ENTERPRISE);
-        refuses(Scope.NODE_BY_NODE, "doesn’t reload a standby by itself.");
+        refuses(Scope.NODE_BY_NODE, "what a standby runs.");
         sends(parts, Scope.THIS_NODE, "This node (bao-0)", 1);
         sends(parts, Scope.GLOBAL, "Global", 1);
     }

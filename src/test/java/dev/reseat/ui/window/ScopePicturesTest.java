@@ -27,7 +27,7 @@ class ScopePicturesTest {
     Stream<DynamicTest> products() {
         return Stream.of(
                         on("community", Example.VAULT_1_20, "Scope", "on the active node only."),
-                        on("enterprise", Example.ENTERPRISE, "Global", "a standby by itself."),
+                        on("enterprise", Example.ENTERPRISE, "Global", "what a standby runs."),
                         on("openbao", Example.BAO_2_7, "Node by node", "Version"))
                 .flatMap(tests -> tests);
     }

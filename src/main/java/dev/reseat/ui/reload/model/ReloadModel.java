@@ -256,12 +256,10 @@ public final class ReloadModel {
     /// it. An unclear rehearsal is accepted, because the panel shows its result.
     private Approval approval(ReloadPlan plan, String typed) {
         List<Check.Code> accepted =
-                Approval.risks(plan).stream()
-                        .filter(c -> c.fails() || unseenAccepted.get())
-                        .map(Check::code)
-                        .toList();
+                Approval.risks(plan).stream().filter(Check::fails).map(Check::code).toList();
         return Approval.of(plan)
                 .accepting(accepted)
+                .accepting(unseenAccepted.get() ? List.of(Check.Code.UNSEEN_NODES) : List.of())
                 .despite(Set.of(HistoryCheck.Code.REHEARSAL_UNCLEAR))
                 .named(typed)
                 .noted(note.get());

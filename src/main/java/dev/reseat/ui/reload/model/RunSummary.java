@@ -6,6 +6,7 @@ import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.state.Cell;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.StepReports;
 import dev.reseat.reload.state.StepState;
 import dev.reseat.text.Plurals;
 import dev.reseat.ui.state.RunView;
@@ -19,6 +20,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 
 /// Summarizes a run in words. Pure.
 public final class RunSummary {
@@ -58,6 +60,11 @@ public final class RunSummary {
         Step step = run.plan().steps().get(run.currentStep());
         if (!(step instanceof Step.Reload reload)) {
             return StepText.capitalized(run.plan(), step);
+        }
+        Optional<StepReports> awaited =
+                run.reports().of(step.number()).filter(StepReports::awaited);
+        if (awaited.isPresent()) {
+            return awaited.get().waiting();
         }
         return Messages.text(
                 switch (run.steps().get(step.number())) {

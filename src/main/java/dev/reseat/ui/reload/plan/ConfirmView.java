@@ -49,6 +49,7 @@ public final class ConfirmView extends Overlay {
     private final Button cancel;
     private final Button send;
     private boolean harmless = true;
+    private boolean mustAccept;
     private String action = "";
 
     public ConfirmView(ReloadModel model) {
@@ -149,7 +150,8 @@ public final class ConfirmView extends Overlay {
         more.setText(all.size() > ROWS ? Messages.text("reload.more", all.size() - ROWS) : "");
         risks.show(PlanCards.confirmation(plan, model.logsProperty().get()), names);
         PanelWidgets.shorten(unseen, PlanSummary.unseen(plan), names);
-        Visibility.show(unseen, !plan.unseenNodeChecks().isEmpty());
+        mustAccept = !plan.unseenNodeChecks().isEmpty();
+        Visibility.show(unseen, mustAccept || plan.reporting().required());
         guard.askFor(connection.filter(_ -> model.needsName(plan)));
         action = harmless ? PlanSummary.brief(plan) : Messages.text("reload.action.anyway");
         PanelWidgets.emphasize(send, harmless ? "primary" : "danger-button");
@@ -158,7 +160,7 @@ public final class ConfirmView extends Overlay {
 
     @Override
     public Node first() {
-        if (unseen.isVisible()) {
+        if (mustAccept) {
             return unseen;
         }
         if (guard.isVisible()) {

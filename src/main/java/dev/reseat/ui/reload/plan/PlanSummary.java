@@ -121,6 +121,9 @@ public final class PlanSummary {
 
     /// Labels the box with which the user accepts the nodes that can't be seen.
     static String unseen(ReloadPlan plan) {
+        if (plan.reporting().applies()) {
+            return Messages.text("reload.confirm.unseen.reports");
+        }
         List<String> nodes =
                 plan.unseenNodeChecks().stream().flatMap(c -> c.nodes().stream()).toList();
         return nodes.isEmpty()

@@ -13,6 +13,7 @@ import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.EventText;
 import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.StepReports;
 import dev.reseat.session.Recommendation;
 import dev.reseat.text.Plurals;
 import dev.reseat.ui.kit.card.Card;
@@ -228,7 +229,13 @@ final class RunCards {
         if (now.past()) {
             return Messages.text("past.open");
         }
-        return plan.mounts().isEmpty() ? RunSummary.currentStep(run) : RunCount.progress(run);
+        if (plan.mounts().isEmpty()) {
+            return RunSummary.currentStep(run);
+        }
+        return run.reports()
+                .of(run.currentStep())
+                .map(StepReports::progress)
+                .orElseGet(() -> RunCount.progress(run));
     }
 
     /// Replaces an answer that would push the nodes down.

@@ -82,7 +82,7 @@ final class RunRows {
             case DOWN, FAILED -> 0;
             case UNKNOWN, UNCONFIRMED -> 1;
             case RELOADING -> mounts > SHORT ? 2 : 3;
-            case UNVERIFIED, VERIFIED, WAITING, NOT_RELOADED -> 3;
+            case UNVERIFIED, VERIFIED, REPORTED, WAITING, NOT_RELOADED -> 3;
         };
     }
 

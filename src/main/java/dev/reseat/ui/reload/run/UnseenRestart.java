@@ -17,7 +17,8 @@ final class UnseenRestart {
         ReloadPlan plan = run.plan();
         if (run.verdict().filter(Verdict::confirmed).isEmpty()
                 || run.checkedAgain().isPresent()
-                || run.activeChanged()) {
+                || run.activeChanged()
+                || plan.reporting().applies()) {
             return "";
         }
         List<ExpectedBuild> unverified =

@@ -1,5 +1,6 @@
 package dev.reseat.ui.board.model;
 
+import dev.reseat.vault.answer.ReloadStatus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -201,11 +202,14 @@ class RunOnBoardTest {
         for (int n = 0; n < nodes; n++) {
             runs.seen(0, n, Plans.NEW);
         }
+        runs.then(n ->
+                new ReloadEvent.Reported(
+                        n, Example.START, ReloadStatus.EMPTY, new ReloadEvent.Poll(0, 0, "")));
         assertEquals(Verdict.Word.DISPATCHED, runs.closed().word());
         assertTrue(mount(0).word().startsWith("unknown on "), mount(0)::word);
         for (int n = 1; n < nodes; n++) {
             assertEquals("unknown", node(n).word());
-            assertTrue(node(n).why().contains("replicated"), node(n)::why);
+            assertTrue(node(n).why().contains("no report"), node(n)::why);
             assertEquals(CellStatus.UNKNOWN, staged().cell(0, n).standing());
         }
         assertEquals("v2.0.0 ✓", node(0).word());
