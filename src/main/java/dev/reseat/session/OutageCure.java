@@ -25,7 +25,7 @@ final class OutageCure {
                 new ManualStep(ManualStep.Kind.REMOVE_CAUSE, cause + otherwise),
                 new ManualStep(
                         ManualStep.Kind.RESTART_SERVER,
-                        "Start and unseal %s. A node that catches up may crash once more: start it again. It starts the version that was set when it stopped, so check again and reload what has failed there."
+                        "Start and unseal %s. A node that catches up may crash once more: start it again. It starts the version that was set when it stopped, so check again, and reload this run’s mounts there."
                                 .formatted(nodes)));
     }
 }

@@ -140,12 +140,19 @@ final class AdviceLoop {
             }
             asked = false;
         }
-        List<String> wrong = wrong(now, unsaved);
-        taken.add(wrong.isEmpty() ? "all works" : asked ? "act named" : "left broken");
+        List<String> wrong = wrong(now, unsaved, asked);
+        taken.add(end(wrong, asked));
         if (!asked) {
             wrong.forEach(w -> problems.add("after the advice, " + w));
         }
         return new Followed(taken, problems, limits, printed.toString());
+    }
+
+    private String end(List<String> wrong, boolean asked) {
+        if (wrong.isEmpty()) {
+            return limits.isEmpty() ? "all works" : "damage hidden";
+        }
+        return asked ? "act named" : "left broken";
     }
 
     /// Removes the cause, starts the crashed nodes and reloads the rest. Whoever can't remove it goes back first, or else stops the client.
@@ -327,7 +334,7 @@ final class AdviceLoop {
     }
 
     /// Lists what is dead or can't save, and the planned mounts that aren't set to what they run.
-    private List<String> wrong(Truth now, Map<String, String> unsaved) {
+    private List<String> wrong(Truth now, Map<String, String> unsaved, boolean asked) {
         if (!now.quorum()) {
             return List.of("the quorum is lost");
         }
@@ -347,7 +354,7 @@ final class AdviceLoop {
                     if (state.dead() && !removed && !foreign) {
                         wrong.add(spot + " is " + state);
                     }
-                    if (state.uninitialised() && played.globalHides(spot.node())) {
+                    if (state.uninitialised() && !asked && played.globalHides(spot.node())) {
                         limits.add(Limit.GLOBAL_HIDES_INITIALISATION);
                     } else if (state.uninitialised()) {
                         wrong.add(spot + " is " + state);

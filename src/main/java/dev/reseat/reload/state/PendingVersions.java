@@ -59,10 +59,23 @@ public record PendingVersions(List<Entry> entries, boolean begun) {
                                 : perhaps.get(m) ? By.PERHAPS_THIS_RUN : By.EARLIER;
                 Optional<Entry> entry = entry(run, m, by, read.get(m));
                 entry.ifPresent(entries::add);
-                begun |= entry.isPresent() && run.cells().countsOfMount(m).verified() > 0;
+                begun |= entry.isPresent() && runsSomewhere(run, m, read.get(m));
             }
         }
         return new PendingVersions(entries, begun && run.plan().walksAllNodes());
+    }
+
+    /// A node that has become active runs the version without a reload.
+    private static boolean runsSomewhere(
+            ReloadRun run, int mount, ReloadEvent.@Nullable Setting read) {
+        PluginBuild atActive = read == null ? null : read.running();
+        return run.cells().countsOfMount(mount).verified() > 0
+                || run.plan()
+                        .mounts()
+                        .get(mount)
+                        .expected()
+                        .filter(to -> to.equals(atActive))
+                        .isPresent();
     }
 
     private static Optional<Entry> entry(

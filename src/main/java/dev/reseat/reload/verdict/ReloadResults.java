@@ -1,5 +1,6 @@
 package dev.reseat.reload.verdict;
 
+import dev.reseat.reload.Check;
 import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.ConnectionResult.State;
 import dev.reseat.reload.PlannedConnection;
@@ -348,8 +349,15 @@ public record ReloadResults(
     private static boolean everywhere(ReloadRun run, int mount) {
         Cells.Counts counts = run.cells().countsOfMount(mount);
         return run.plan().clusterWide()
+                && !missesAbsentNode(run.plan())
                 && run.plan().origin().unlisted().isEmpty()
                 && counts.verified() + counts.unverified() == counts.all();
+    }
+
+    /// Only a global reload reaches a sealed or stopped node later, through raft.
+    private static boolean missesAbsentNode(ReloadPlan plan) {
+        return plan.walksAllNodes()
+                && (plan.says(Check.Code.ABSENT_NODES) || plan.says(Check.Code.NEEDS_FILE));
     }
 
     /// @param explained true if a mount of the same request is down, which accounts for its error
