@@ -14,8 +14,9 @@ import org.junit.jupiter.api.Test;
 @RealPlugins
 @Order(1) // starts first, because it takes longest
 class TruthRealTest {
-    /// In seed 14, an initialization fails and its answer is lost. In seed 36, a standby lags and its mount dies when the reload arrives.
-    private static final long[] SEEDS = {1, 4, 14, 36, 44};
+    /// In seed 14, an initialization fails and its answer is lost. In seed 20, it fails on one standby.
+    /// In seed 36, a standby lags and its mount dies when a global reload arrives.
+    private static final long[] SEEDS = {4, 14, 20, 36};
 
     @Test
     void everyWordHoldsAgainstThePluginsThemselves() {
