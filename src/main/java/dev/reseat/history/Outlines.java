@@ -16,11 +16,14 @@ import tools.jackson.databind.JsonNode;
 
 /// Reads the outlines of runs. Parses each kind of run once, because a job repeats one kind thousands of times.
 final class Outlines {
+    /// The newest runs can get late reports after their verdict.
     static final String REVISION =
             """
             SELECT coalesce((SELECT max(ordinal) FROM run), 0) || coalesce((
               SELECT group_concat(' ' || ordinal || ':' || coalesce((SELECT max(number) FROM event WHERE run = ordinal), 0))
-              FROM run WHERE closed = 0), '')\
+              FROM run WHERE closed = 0), '') || ' ' || (
+                SELECT total((SELECT max(number) FROM event WHERE run = ordinal))
+                FROM run WHERE ordinal > (SELECT max(ordinal) FROM run) - 100)\
             """;
 
     private static final String VERDICT =
@@ -31,8 +34,9 @@ final class Outlines {
 
     private static final String GOOD =
             """
-            (verdict = 'refused' OR (verdict IN ('verified', 'accepted') AND NOT EXISTS (
-              SELECT 1 FROM json_tree(%s)
+            (verdict = 'refused' OR ((verdict IN ('verified', 'accepted')
+                OR (verdict = 'dispatched' AND json_extract(%1$s, '$.detail') IS 'REPORTED')) AND NOT EXISTS (
+              SELECT 1 FROM json_tree(%1$s)
               WHERE (key, atom) IN (VALUES ('detail', 'UNCONFIRMED'), ('topic', 'HALF_STARTED')))))\
             """
                     .formatted(VERDICT);
@@ -42,7 +46,9 @@ final class Outlines {
             SELECT id, begun_at, closed, s.namespace, s.address, %1$s,
               json_extract(plan, '$.origin.clusterId', '$.origin.cluster', '$.origin.kubernetes', '$.origin.nodeAddresses',
                 '$.mounts', '$.connections', '$.nodes', '$.choice', '$.move'),
-              coalesce(iif(closed, %2$s, NULL), id)
+              coalesce(iif(closed AND (
+                    SELECT json_extract(body, '$.kind') FROM event AS e WHERE e.run = s.run
+                    ORDER BY number DESC LIMIT 1) IS NOT 'reported', %2$s, NULL), id)
             FROM run JOIN summary AS s ON s.run = ordinal
             WHERE ordinal >= (SELECT min(s.run) FROM summary AS s WHERE NOT %1$s)
             ORDER BY ordinal\

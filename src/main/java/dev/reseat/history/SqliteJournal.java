@@ -2,6 +2,7 @@ package dev.reseat.history;
 
 import dev.reseat.history.JournalFile.EventRow;
 import dev.reseat.history.JournalFile.PlanRow;
+import dev.reseat.history.JournalFile.Row;
 import dev.reseat.history.RunLocks.Lease;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
@@ -118,6 +119,36 @@ public final class SqliteJournal implements Journal {
         } catch (JournalException | RuntimeException e) {
             lease.close();
             throw e;
+        }
+    }
+
+    @Override
+    public void addLateReports(RunId run, List<ReloadEvent.Reported> late) throws JournalException {
+        Optional<PlanRow> row = call(file -> file.plan(run)).filter(PlanRow::closed);
+        Optional<Lease> lease = row.isEmpty() ? Optional.empty() : lease(run);
+        if (lease.isEmpty()) {
+            return;
+        }
+        try {
+            long number = stored(row.get()).events().size();
+            List<Row> rows = new ArrayList<>();
+            for (ReloadEvent.Reported e : late) {
+                number++;
+                rows.add(
+                        new Row(
+                                row.get().ordinal(),
+                                number,
+                                StoredJson.of(
+                                        new ReloadEvent.Reported(
+                                                number, e.at(), e.status(), e.poll()))));
+            }
+            call(file ->
+                    file.write(f -> {
+                        f.insertEvents(rows);
+                        return true;
+                    }));
+        } finally {
+            lease.get().closeForGood();
         }
     }
 

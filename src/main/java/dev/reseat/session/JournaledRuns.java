@@ -357,7 +357,8 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
         }
     }
 
-    /// Records the check only for an interrupted run, because the journal of others is closed.
+    /// Records the check only for an interrupted run, because the journal of others is closed. Those get only
+    /// their late reports, which the server forgets.
     @Override
     public List<ReloadEvent> checkAgain(Connection on, ReloadRun run) {
         List<ReloadEvent> check =
@@ -365,7 +366,24 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
         recoveries.stream()
                 .filter(r -> r.progress().run().plan().id().equals(run.plan().id()))
                 .forEach(r -> r.record(check));
+        recordLateReports(run, check);
         return check;
+    }
+
+    private void recordLateReports(ReloadRun run, List<ReloadEvent> check) {
+        List<ReloadEvent.Reported> late =
+                check.stream()
+                        .filter(ReloadEvent.Reported.class::isInstance)
+                        .map(ReloadEvent.Reported.class::cast)
+                        .toList();
+        if (late.isEmpty()) {
+            return;
+        }
+        try {
+            journal().addLateReports(run.plan().id(), late);
+        } catch (JournalException e) {
+            LOG.log(System.Logger.Level.ERROR, "late reports could not be recorded", e);
+        }
     }
 
     @Override

@@ -289,7 +289,11 @@ final class ManualSteps {
         return "Look for the cause in the server log of %s.".formatted(nodes);
     }
 
-    private static String named(List<String> nodes) {
+    private String named(List<String> nodes) {
+        List<String> suspects = run.reports().suspects();
+        if (!suspects.isEmpty() && nodes.containsAll(suspects)) {
+            return "each node that has failed";
+        }
         return nodes.size() <= NAMED ? String.join(", ", nodes) : Plurals.of(nodes.size(), "node");
     }
 

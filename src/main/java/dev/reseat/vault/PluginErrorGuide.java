@@ -208,6 +208,12 @@ public final class PluginErrorGuide {
                                     "That node didn’t find the program or its folder.",
                                     "Copy it there, so that {path} exists.{pods}")
                             .is(Fault.LACKS_PROGRAM),
+                    // open(2), in a report of Vault Enterprise
+                    new Known(
+                                    "cannot reload plugin on \"[^\"]*\": open <file> no such file",
+                                    "That node lacks the program, or a file that it needs.",
+                                    "Copy it there, so that {path} exists.{pods}")
+                            .is(Fault.PLUGINS_OWN),
                     // errno(3)
                     new Known(
                             "stale (NFS )?file handle|(fork/exec|open|read|lstat) (?=/)<file> input/output error",

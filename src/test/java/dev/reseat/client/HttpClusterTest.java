@@ -1,5 +1,6 @@
 package dev.reseat.client;
 
+import dev.reseat.vault.PluginErrorGuide;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -218,6 +219,27 @@ class HttpClusterTest {
         assertEquals(
                 List.of(new ReloadStatus.Report("***", "no *** here")),
                 played.cluster(Namespace.ROOT).readStatus("l").known().orElseThrow().reports());
+    }
+
+    @Test
+    void aReportedErrorLosesItsFrameAndIsExplained() {
+        played.answer(
+                "sys/plugins/reload/backend/status",
+                """
+                {"data":{"results":{"a":{"error":
+                "1 error occurred:\\n\\t* cannot reload plugin on \\"a/\\": open /p/a: no such file\\n\\n"}}}}\
+                """);
+        String words =
+                played.cluster(Namespace.ROOT)
+                        .readStatus("l")
+                        .known()
+                        .orElseThrow()
+                        .reports()
+                        .getFirst()
+                        .words();
+
+        assertEquals("cannot reload plugin on \"a/\": open /p/a: no such file", words);
+        assertTrue(PluginErrorGuide.explain(words, Product.VAULT_ENTERPRISE).isPresent());
     }
 
     @Test

@@ -322,7 +322,9 @@ public final class FakeRuns implements Runs {
                     run().placedCells()
                             .filter(p ->
                                     run().touched(p.place())
-                                            && !(p.cell().probe() instanceof Probe.Serves))
+                                            && !(p.cell().probe() instanceof Probe.Serves)
+                                            && !(p.node().unseen() != null
+                                                    && run().confirmed(p.place())))
                             .map(p -> p.node().name())
                             .distinct()
                             .toList();

@@ -83,6 +83,17 @@ public final class MemoryJournal implements Journal {
     }
 
     @Override
+    public synchronized void addLateReports(RunId run, List<ReloadEvent.Reported> late) {
+        for (ReloadEvent.Reported e : late) {
+            written.add(
+                    new Written(
+                            new ReloadEvent.Reported(
+                                    written.size() + 1L, e.at(), e.status(), e.poll()),
+                            true));
+        }
+    }
+
+    @Override
     public synchronized List<Unfinished> recover(Consumer<JournalException> unreadable) {
         ReloadPlan left = plan;
         if (left == null || leased) {

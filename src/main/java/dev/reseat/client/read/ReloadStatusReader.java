@@ -3,6 +3,7 @@ package dev.reseat.client.read;
 import dev.reseat.client.http.ReadClient;
 import dev.reseat.client.http.ReadRequest;
 import dev.reseat.client.http.RequestFailedException;
+import dev.reseat.client.http.ServerJson;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.ReloadStatus;
@@ -22,12 +23,13 @@ public record ReloadStatusReader(ReadClient client, NodeAddress at, Namespace na
                         .query("reload_id", reloadId)
                         .in(namespace);
         List<ReloadStatus.Report> reports = new ArrayList<>();
-        JsonNode results = client.ask(q).data().path("results");
+        // An error has several lines, like that of a failed request.
+        JsonNode results = client.ask(q).exactData().path("results");
         results.properties()
                 .forEach(e ->
                         reports.add(
                                 new ReloadStatus.Report(
-                                        fit(e.getKey()),
+                                        fit(new ServerJson(client.redactor()).line(e.getKey())),
                                         fit(e.getValue().path("error").asString("")))));
         return new ReloadStatus(reports);
     }

@@ -25,6 +25,9 @@ public interface Journal extends AutoCloseable {
     /// @throws JournalException if it can't be written; nothing may be sent then
     RunLog begin(ReloadPlan plan) throws JournalException;
 
+    /// Appends reports that came after the verdict of a run, with the next free numbers. Does nothing while a Reseat holds the run.
+    void addLateReports(RunId run, List<ReloadEvent.Reported> late) throws JournalException;
+
     /// Finds runs that were never closed and whose process is gone, and locks them. Skips runs of another running Reseat.
     ///
     /// @param unreadable receives the reason for each run that can't be continued; its record stays as it is

@@ -36,7 +36,8 @@ public final class CellBadge {
             return worst.word();
         }
         if (!worst.begun() || worst == CellStatus.RELOADING) {
-            return cells.good() == 0
+            // The headline counts the reports, which may name no node.
+            return cells.good() == 0 || run.plan().reporting().applies()
                     ? worst.word()
                     : Messages.text("run.onNodes", cells.good(), cells.all());
         }
