@@ -226,7 +226,7 @@ record NextCommands(
         }
         call.withTarget(command);
         if (step != null) {
-            nodes(step, form).forEach(n -> command.option("--node", n.name()));
+            nodes(step, form).forEach(n -> command.option("--node", n.listedName()));
         }
         if (form == Kind.RETRY || form == Kind.CONTINUE) {
             paced(command);

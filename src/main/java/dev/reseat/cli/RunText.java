@@ -71,6 +71,13 @@ final class RunText {
         if (!verdict.get().beside().isEmpty()) {
             out.say(verdict.get().beside());
         }
+        unknown(run).entrySet().stream()
+                .limit(QUOTED)
+                .forEach(e ->
+                        out.say(
+                                "  Unknown on %s: %s"
+                                        .formatted(Plurals.some(e.getValue()), e.getKey())));
+        run.logs().gaps().forEach(gap -> out.say(Tone.WARNING, gap));
         run.plan()
                 .leftOut()
                 .forEach(l -> out.say(Tone.WARNING, "Left out: " + l.path() + ". " + l.why()));
@@ -163,5 +170,22 @@ final class RunText {
                         with.apply(d.result().reason())
                                 .add(d.result().connection() + " on " + d.node()));
         return places;
+    }
+
+    /// Returns the nodes without a result, by the reason. The plan has given it for those that can't be seen at all.
+    private static Map<String, Set<String>> unknown(ReloadRun run) {
+        Map<String, Set<String>> nodes = new LinkedHashMap<>();
+        if (run.cells().counts().unknown() > 0) {
+            run.placedCells()
+                    .filter(p ->
+                            p.cell().state() instanceof CellState.Unknown
+                                    && p.node().unseen() == null)
+                    .forEach(p ->
+                            nodes.computeIfAbsent(
+                                            OneLine.of(p.cell().state().detail()),
+                                            _ -> new LinkedHashSet<>())
+                                    .add(p.node().name()));
+        }
+        return nodes;
     }
 }

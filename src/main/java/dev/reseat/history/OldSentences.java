@@ -141,7 +141,7 @@ final class OldSentences {
     /// Removes what [#completeNode] has added.
     static void asStored(JsonNode node) {
         if (node instanceof ObjectNode object) {
-            object.remove(List.of("needsRestart", "sharing"));
+            object.remove(List.of("needsRestart", "sharing", "standsFor"));
         }
     }
 }

@@ -84,7 +84,7 @@ final class StoredJson {
                       "origin": {"cluster": "", "unlisted": "", "by": "", "note": "", "kubernetes": null, "clusterId": "", "bastion": "", "nodeAddresses": []},
                       "choice": {"nodes": [], "version": null, "byBatch": false, "pinning": "KEEP", "earlier": []},
                       "mounts": {"accessor": "", "pinned": "", "overridesPin": false, "testRead": null},
-                      "nodes": {"needsRestart": false, "sharing": 0},
+                      "nodes": {"needsRestart": false, "sharing": 0, "standsFor": ""},
                       "steps": {"pin": false},
                       "connections": {"failed": false},
                       "checks": {"fails": false, "rehearsal": null, "command": "", "code": "OTHER", "nodes": []}

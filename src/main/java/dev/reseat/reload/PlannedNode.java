@@ -1,6 +1,7 @@
 package dev.reseat.reload;
 
 import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.snapshot.Balancing;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
 import java.util.List;
@@ -14,15 +15,17 @@ import org.jspecify.annotations.Nullable;
 /// @param unseen why no reading can count as the node's own; null if it answers for itself
 /// @param needsRestart true if somebody has to restart it, because no request brings it the changed version
 /// @param sharing the number of nodes at its address, if that is why it is unseen; 0 otherwise
+/// @param standsFor the name of the active node, if a load balancer hides who answers in its place; empty otherwise
 public record PlannedNode(
         String name,
         NodeAddress asked,
         NodeRole role,
         @Nullable String unseen,
         boolean needsRestart,
-        int sharing) {
+        int sharing,
+        String standsFor) {
     public PlannedNode(String name, NodeAddress asked, NodeRole role, @Nullable String unseen) {
-        this(name, asked, role, unseen, false, 0);
+        this(name, asked, role, unseen, false, 0, "");
     }
 
     /// Returns a node that answers for itself.
@@ -42,7 +45,24 @@ public record PlannedNode(
     public boolean is(Node node) {
         boolean ownAddress = node.way() == Node.Way.OWN || node.way() == Node.Way.NONE;
         return name.equals(node.name())
+                || listedName().equals(node.name())
                 || (name.equals(asked.value()) && asked.equals(node.asked()) && ownAddress);
+    }
+
+    /// Returns true if its answers come from any node behind a load balancer.
+    public boolean balanced() {
+        return !standsFor.isEmpty();
+    }
+
+    /// Returns the name under which the cluster lists it.
+    public String listedName() {
+        return balanced() ? standsFor : name;
+    }
+
+    /// Returns a copy that blames no node for its answers.
+    public PlannedNode behindBalancer() {
+        return new PlannedNode(
+                Balancing.nodeBehind(asked), asked, role, unseen, needsRestart, sharing, name);
     }
 
     /// Returns true for a standby of which only the address is known.
@@ -69,12 +89,18 @@ public record PlannedNode(
     /// Returns a copy that gets no request, because only a restart helps.
     public PlannedNode restarted() {
         return new PlannedNode(
-                name, asked, role, "it takes on a changed version only when it restarts", true, 0);
+                name,
+                asked,
+                role,
+                "it takes on a changed version only when it restarts",
+                true,
+                0,
+                "");
     }
 
     /// Returns a copy whose readings don't count, because this many nodes are at its address.
     public PlannedNode sharedBy(int nodes) {
         String why = nodes + " nodes share its address, so any of them may respond";
-        return new PlannedNode(name, asked, role, why, false, nodes);
+        return new PlannedNode(name, asked, role, why, false, nodes, "");
     }
 }

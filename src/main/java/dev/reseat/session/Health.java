@@ -3,6 +3,7 @@ package dev.reseat.session;
 import dev.reseat.reload.advice.RunFailures;
 import dev.reseat.reload.plan.ExpectedNodes;
 import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Balancing;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.Raft;
@@ -92,9 +93,12 @@ public record Health(Assessment now) {
         if (!now.snapshot().traits().hazards().failureRestartsNode()) {
             return Optional.empty();
         }
+        Balancing balancing = Balancing.of(now.snapshot());
         return RunFailures.writeWarning(
                 now.snapshot().nodes().known().orElse(List.of()).stream()
-                        .filter(node -> !node.active() && !now.at(node).down().isEmpty())
+                        .filter(node -> !node.active() || balancing.hides(node))
+                        .map(node -> node.named(balancing.answering(node)))
+                        .filter(node -> !now.at(node).down().isEmpty())
                         .map(Node::name)
                         .toList());
     }

@@ -6,6 +6,7 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget.Connections.Config;
+import dev.reseat.reload.UnseenCure;
 import dev.reseat.reload.advice.ExposedNeighbors;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextConnectionMove;
@@ -200,7 +201,7 @@ final class NextStepPlanner {
                             first.add(
                                     plan.reporting().applies()
                                             ? ManualSteps.withoutReports(plan.reporting())
-                                            : reachNodes(check)));
+                                            : reachNodes(check, plan)));
             if (step.kind() == Kind.CONTINUE && run.reports().unconfirmed()) {
                 first.add(ManualSteps.withoutReports(plan.reporting()));
             }
@@ -294,7 +295,13 @@ final class NextStepPlanner {
         return reasons;
     }
 
-    private static ManualStep reachNodes(Check unseen) {
+    private static ManualStep reachNodes(Check unseen, ReloadPlan plan) {
+        Optional<String> cure = UnseenCure.of(plan);
+        if (cure.isPresent()) {
+            return new ManualStep(
+                    ManualStep.Kind.REACH_NODES,
+                    cure.get() + " Or accept that results stay unseen.");
+        }
         String nodes = unseen.nodes().isEmpty() ? "all nodes" : Plurals.some(unseen.nodes());
         return new ManualStep(
                 ManualStep.Kind.REACH_NODES,

@@ -1,5 +1,6 @@
 package dev.reseat.session;
 
+import dev.reseat.reload.UnseenCure;
 import dev.reseat.reload.plan.ExpectedNodes;
 import dev.reseat.session.Health.Gap;
 import dev.reseat.session.Health.Open;
@@ -10,6 +11,7 @@ import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Balancing;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.ExternalMounts;
@@ -23,6 +25,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Collects what a reading of the cluster has left open. Pure.
@@ -106,8 +109,21 @@ final class UnreadParts {
     }
 
     private void probes() {
+        boolean limited = snapshot.token().known().filter(t -> t.usesLeft() > 0).isPresent();
         if (snapshot.everywhere().known().isEmpty()) {
-            mayBeDown("No mount was probed, so Reseat can’t tell whether one is down.");
+            mayBeDown(
+                    "No mount was probed, so Reseat can’t tell whether one is down."
+                            + (limited ? " " + UnseenCure.UNLIMITED_TOKEN : ""));
+        }
+        Optional<Node> hidden = snapshot.active().filter(Balancing.of(snapshot)::hides);
+        if (hidden.isPresent()
+                && snapshot.traits().standbys() == ServerTraits.Standbys.ANSWER_FOR_THEMSELVES) {
+            found.add(
+                    new Gap(
+                            Open.DOWN,
+                            "Any node may answer at %s. %s"
+                                    .formatted(hidden.get().asked(), Balancing.CURE),
+                            true));
         }
         int unprobed = snapshot.external().unprobed();
         if (unprobed > 0) {

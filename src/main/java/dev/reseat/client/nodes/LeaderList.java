@@ -8,6 +8,7 @@ import dev.reseat.client.http.ServerJson;
 import dev.reseat.client.http.TrustedAddresses;
 import dev.reseat.client.nodes.NodeList.Listed;
 import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.snapshot.Node;
@@ -93,13 +94,22 @@ final class LeaderList {
             proven = Optional.of(leader);
         }
         if (proven.isPresent()) {
-            return new Listed(List.of(behindBalancer(entry, proven.get())), denied);
+            return new Listed(List.of(behindBalancer(entry, proven.get())), whyIncomplete(denied));
         }
         return new Listed(
                 identifier.balances(entry)
                         ? List.of()
                         : List.of(NodeList.unnamed(entry, NodeRole.UNKNOWN)),
                 denied);
+    }
+
+    /// A load balancer shows that more nodes run plugins, also on a server that has no list of them.
+    private @Nullable VaultFailure whyIncomplete(@Nullable VaultFailure denied) {
+        if (denied != null || standbysForward.getAsBoolean()) {
+            return denied;
+        }
+        return new VaultFailure.AddressShared(
+                new FailedRequest("GET", addresses.entry(), "/v1/sys/leader"));
     }
 
     /// Returns true if an address has followed a failover, or no longer leads to the node that is still called active.

@@ -80,13 +80,19 @@ final class TokenAcceptance {
             if (status != FORBIDDEN) {
                 break;
             }
-            if (known != null
-                    || client.ask(ReadRequest.get(addresses.entry(), path).in(namespace)).ok()) {
+            if (known != null || onlyEntryAccepts(question, path)) {
                 refused.put(at, path);
                 return;
             }
         }
         refused.remove(at);
         passed.add(attempt);
+    }
+
+    /// Asks the address once more, because a new token may have reached it meanwhile.
+    private boolean onlyEntryAccepts(ReadRequest refusedQuestion, String path)
+            throws RequestFailedException {
+        return client.ask(ReadRequest.get(addresses.entry(), path).in(namespace)).ok()
+                && client.ask(refusedQuestion.unforwarded()).status() == FORBIDDEN;
     }
 }

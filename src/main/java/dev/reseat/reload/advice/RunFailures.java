@@ -104,7 +104,7 @@ public record RunFailures(ReloadRun run, Damage damage) {
         return run.nodes().stream()
                 .filter(n ->
                         newActive.isEmpty()
-                                ? n.role() != NodeRole.ACTIVE
+                                ? n.role() != NodeRole.ACTIVE || n.balanced()
                                 : !n.name().equals(newActive))
                 .map(PlannedNode::name)
                 .filter(n -> damage.at(n) > 0 && !run.hasStopped(n))

@@ -25,6 +25,7 @@ import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.TestResult;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.snapshot.Balancing;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
@@ -115,7 +116,8 @@ public final class CheckAgain {
         List<RunReporting.ReportedError> known = recorder.run().reports().errors();
         new ReportWatcher(cluster, recorder, clock).readOpen(_ -> true);
         List<PlannedNode> nodes = nodes();
-        List<Node> listed = cluster.readNodes().known().orElse(List.of());
+        Balancing balancing = new Balancing(recorder.run().plan().traits(), cluster.readNodes());
+        List<Node> listed = balancing.nodes().known().orElse(List.of());
         new OutageCheck(cluster, recorder, clock).take(listed, () -> true);
         NodeRestarts restarts = new NodeRestarts(cluster, listed, clock::now);
         LagCheck lag = new LagCheck(cluster, recorder, clock, listed);
@@ -137,7 +139,10 @@ public final class CheckAgain {
                                 + node.asked());
             }
         }
-        others(listed).forEach(other -> tasks.add(() -> probeOtherNode(other, threads)));
+        others(listed)
+                .forEach(other ->
+                        tasks.add(() ->
+                                probeOtherNode(other.named(balancing.answering(other)), threads)));
         String unlisted = recorder.run().plan().origin().unlisted();
         if (!unlisted.isEmpty()) {
             untold.add("other nodes: " + unlisted);
@@ -292,7 +297,7 @@ public final class CheckAgain {
         ActiveNodeTracker tracker = new ActiveNodeTracker(cluster, recorder, clock);
         Optional<Node> active = tracker.active();
         if (active.isEmpty()) {
-            untold.add(CellState.NO_ACTIVE_NODE);
+            untold.add("any mount, because " + CellState.NO_ACTIVE_NODE);
             return List.of();
         }
         if (leftOpen(run) && !tracker.isShown(active.get())) {
@@ -367,7 +372,7 @@ public final class CheckAgain {
                         .anyMatch(
                                 m -> run.reports().of(run.stepOf(new CellRef(m, column))).isEmpty())
                 || !run.plan().reporting().applies()) {
-            untold.add(node.name() + ": " + node.unseen());
+            untold.add(node.listedName() + ": " + node.unseen());
         }
         BitSet reloaded =
                 run.plan().probedStandbys().contains(column)
@@ -508,10 +513,13 @@ public final class CheckAgain {
     private void probeOtherMounts(List<DownMount> mounts, PlannedNode active, Executor threads) {
         Map<String, NodeAddress> addresses = new HashMap<>();
         if (!activeOnly()) {
-            cluster.readNodes()
+            Balancing balancing =
+                    new Balancing(recorder.run().plan().traits(), cluster.readNodes());
+            balancing
+                    .nodes()
                     .known()
                     .orElse(List.of())
-                    .forEach((Node n) -> addresses.put(n.name(), n.asked()));
+                    .forEach(n -> addresses.put(balancing.answering(n), n.asked()));
         }
         Map<String, List<MountLocation>> byNode =
                 mounts.stream()

@@ -15,6 +15,7 @@ import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Balancing;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
@@ -137,14 +138,15 @@ final class DamageSurvey {
     /// Nodes that answer and run their own plugins. Falls back to the plan's nodes if the cluster lists none.
     private List<PlannedNode> running() {
         boolean others = recorder.run().plan().traits().othersRunPlugins();
-        List<Node> nodes = cluster.readNodes().known().orElse(List.of());
+        Balancing balancing = new Balancing(recorder.run().plan().traits(), cluster.readNodes());
+        List<Node> nodes = balancing.nodes().known().orElse(List.of());
         List<PlannedNode> running =
                 nodes.stream()
                         .filter(n -> others || n.role() == NodeRole.ACTIVE)
                         .filter(n ->
                                 !ExpectedNodes.runsNoPlugins(recorder.run().plan().traits(), n))
                         .filter(n -> !n.seal().closed() && n.failure().isEmpty())
-                        .map(PlannedNode::of)
+                        .map(n -> PlannedNode.of(n.named(balancing.answering(n))))
                         .toList();
         return running.isEmpty()
                 ? recorder.run().nodes().stream().filter(n -> n.unseen() == null).toList()
@@ -204,7 +206,12 @@ final class DamageSurvey {
         recorder.perform(threads, tasks);
         List<DownMount> half = halfStarted.values().stream().sorted(DownMount.BY_NODE).toList();
         half.forEach(d -> found.untold().add(halfStarted(d)));
-        if (found.looked().get() > 0 || !found.untold().isEmpty() || !found.silent().isEmpty()) {
+        // After a step-down, it is a result too that there is no external mount.
+        boolean whole = again && recorder.run().plan().stepsDown();
+        if (whole
+                || found.looked().get() > 0
+                || !found.untold().isEmpty()
+                || !found.silent().isEmpty()) {
             recorder.record((number, at) -> found.event(number, at, half));
         }
     }

@@ -81,7 +81,7 @@ record FinalCheck(
         ReloadRun run = recorder.run();
         Set<String> names = new LinkedHashSet<>(UnconfirmedNodes.nodes(run));
         run.nodes().stream()
-                .map(PlannedNode::name)
+                .map(PlannedNode::listedName)
                 .filter(name -> gone || survey.mute().contains(name))
                 .forEach(names::add);
         names.addAll(Preconditions.left(run.plan(), nodes));

@@ -1,5 +1,6 @@
 package dev.reseat.reload.execute;
 
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.Says;
 import dev.reseat.reload.ReloadPlan;
@@ -8,6 +9,7 @@ import dev.reseat.vault.Cluster;
 import dev.reseat.vault.answer.LogLine;
 import dev.reseat.vault.answer.LogStream;
 import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.VaultFailure;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -20,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 final class LogWatcher {
     /// Limits the lines that a run keeps of each node, for each meaning. A restart is kept once for each cell instead.
     static final int MOST = 20;
+
+    private static final String NO_ROUTE =
+            "a log needs the node’s own address, so connect there, or through Kubernetes or SSH";
 
     private final Cluster cluster;
     private final EventRecorder recorder;
@@ -52,6 +57,11 @@ final class LogWatcher {
         }
         ReloadPlan plan = recorder.run().plan();
         LogFilter filter = new LogFilter(plan, step);
+        for (int node : step.nodes()) {
+            PlannedNode planned = plan.nodes().get(node);
+            planned.whyUnreadable()
+                    .ifPresent(why -> miss(node, planned.balanced() ? NO_ROUTE : why));
+        }
         recorder.perform(
                 threads,
                 step.nodes().stream()
@@ -69,7 +79,7 @@ final class LogWatcher {
             close(node);
         } else if (opened instanceof Part.Unreadable<LogStream>(var why)) {
             unreadable.add(node);
-            miss(node, why.brief());
+            miss(node, why instanceof VaultFailure.AddressShared ? NO_ROUTE : why.brief());
         }
     }
 

@@ -178,6 +178,7 @@ public final class NodeWatcher {
                     case MountReading.Own own
                             when node == 0
                                     && plan.nodes().getFirst().role() != NodeRole.STANDBY
+                                    && !plan.nodes().getFirst().balanced()
                                     && m.before() != null
                                     && !own.running().equals(m.before()) ->
                             " now runs " + own.running().label();
@@ -235,6 +236,13 @@ public final class NodeWatcher {
     /// down.
     void probeBlindly() {
         if (recorder.run().steps().get(step.number()).touched()) {
+            ReloadPlan plan = recorder.run().plan();
+            if (plan.everywhere()
+                    && plan.nodes().get(node).balanced()
+                    && step.mounts().stream().anyMatch(m -> planned(m).external())) {
+                // The standbys behind it follow the reload a moment later.
+                clock.pause(WaitTimes.FOR_STANDBYS);
+            }
             parallel.each(step.mounts(), mount -> reader.probe(mount, hangBudget));
         }
     }

@@ -1,5 +1,6 @@
 package dev.reseat.reload.execute;
 
+import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.state.Damage;
@@ -21,6 +22,9 @@ record OutageCheck(Cluster cluster, EventRecorder recorder, RunClock clock) {
     /// The active node lists a crashed standby for up to 15 s. An election takes less.
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
+    /// An active node without a quorum goes on answering for up to 2.5 s.
+    private static final Duration LEASE = Duration.ofSeconds(3);
+
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     /// Records an outage or its end. Without an answer of any node, the last finding stands.
@@ -32,6 +36,10 @@ record OutageCheck(Cluster cluster, EventRecorder recorder, RunClock clock) {
         }
         Duration end = clock.elapsed().plus(LIMIT);
         List<Node> nodes = listed;
+        if (mayHaveCrashedUnseen() && watching.getAsBoolean()) {
+            clock.pause(LEASE);
+            nodes = cluster.readNodes().known().orElse(List.of());
+        }
         while (undecided(nodes) && clock.elapsed().compareTo(end) < 0) {
             if (!watching.getAsBoolean()) {
                 return;
@@ -39,7 +47,7 @@ record OutageCheck(Cluster cluster, EventRecorder recorder, RunClock clock) {
             clock.pause(PAUSE);
             nodes = cluster.readNodes().known().orElse(List.of());
         }
-        if (nodes.stream().noneMatch(OutageCheck::answers)) {
+        if (nodes.stream().noneMatch(OutageCheck::answers) || onlyNamesLeader(nodes)) {
             return;
         }
         List<String> stopped = stopped(nodes);
@@ -47,6 +55,22 @@ record OutageCheck(Cluster cluster, EventRecorder recorder, RunClock clock) {
         if (leaderless || !stopped.isEmpty() || recorder.run().outage().isPresent()) {
             recorder.record((n, at) -> new ReloadEvent.Outage(n, at, stopped, leaderless));
         }
+    }
+
+    /// A load balancer hides crashed standbys until the active node gives up.
+    private boolean mayHaveCrashedUnseen() {
+        ReloadRun run = recorder.run();
+        return run.verdict().isEmpty()
+                && run.plan().everywhere()
+                && run.nodes().getFirst().balanced()
+                && run.plan().mounts().stream().anyMatch(PlannedMount::external);
+    }
+
+    /// A standby goes on naming the last leader, so that alone doesn't show that the quorum is back.
+    private boolean onlyNamesLeader(List<Node> nodes) {
+        return recorder.run().outage().filter(ReloadEvent.Outage::leaderless).isPresent()
+                && nodes.stream().anyMatch(n -> n.active() && n.unrouted())
+                && nodes.stream().allMatch(n -> n.lastEcho() == null);
     }
 
     private boolean undecided(List<Node> nodes) {

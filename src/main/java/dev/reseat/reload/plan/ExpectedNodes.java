@@ -8,6 +8,7 @@ import dev.reseat.reload.RunningNodes;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.Balancing;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// Lists the nodes that a reload should reach, and which of them can report on themselves.
 public final class ExpectedNodes {
     private static final String NO_ROUTE = "not reachable from here";
+    private static final String BALANCED =
+            "it is reached through another address, where a different node may answer";
     private static final String REPLICATED = "it reports replicated data, not what it runs itself";
 
     private ExpectedNodes() {}
@@ -34,7 +37,18 @@ public final class ExpectedNodes {
             ClusterSnapshot snapshot, ReloadChoice choice, NodeAddress connected) {
         return reached(snapshot, choice, connected).stream()
                 .map(n -> forToken(n, snapshot))
+                .map(n -> reloads(choice) && isHidden(n, snapshot) ? n.behindBalancer() : n)
                 .toList();
+    }
+
+    /// Standbys pass every other change on to the active node.
+    private static boolean reloads(ReloadChoice choice) {
+        return choice.target() instanceof ReloadTarget.OfMounts
+                || choice.target() instanceof ReloadTarget.OfPlugin;
+    }
+
+    private static boolean isHidden(PlannedNode node, ClusterSnapshot snapshot) {
+        return snapshot.active().filter(node::is).filter(Balancing.of(snapshot)::hides).isPresent();
     }
 
     /// A standby can't store that a token was used. It forwards each request of a limited one, although it runs plugins.
@@ -56,13 +70,13 @@ public final class ExpectedNodes {
         if (!choice.nodes().isEmpty()) {
             return choice.nodes().equals(List.of(connected)) && isUnnamedStandby(snapshot)
                     ? List.of(unnamedStandby(connected))
-                    : oneAfterTheOther(nodes, choice.nodes(), traits);
+                    : oneAfterTheOther(snapshot, choice.nodes());
         }
         Optional<Node> active = snapshot.active();
         PlannedNode first =
                 active.filter(Node::unrouted).isPresent()
                         ? throughStandby(snapshot, choice, connected)
-                        : asked(nodes, active, active.map(Node::asked).orElse(connected), traits);
+                        : asked(snapshot, active, active.map(Node::asked).orElse(connected));
         List<PlannedNode> columns = new ArrayList<>(List.of(first));
         if (choice.scope() == ReloadScope.LOCAL || !traits.othersRunPlugins()) {
             return columns;
@@ -132,10 +146,7 @@ public final class ExpectedNodes {
                         .min(Comparator.comparing(n -> !n.asked().equals(connected)));
         NodeAddress door = standby.map(Node::asked).orElse(connected);
         ServerTraits traits = snapshot.traits();
-        boolean reload =
-                choice.target() instanceof ReloadTarget.OfMounts
-                        || choice.target() instanceof ReloadTarget.OfPlugin;
-        if (reload
+        if (reloads(choice)
                 && traits.standbys() == ServerTraits.Standbys.ANSWER_FOR_THEMSELVES
                 && !(choice.scope() == ReloadScope.GLOBAL && traits.offersGlobal())) {
             return new PlannedNode(
@@ -144,7 +155,7 @@ public final class ExpectedNodes {
         Node active = snapshot.active().orElseThrow();
         int anyOf =
                 traits.standbys() == ServerTraits.Standbys.SHOW_REPLICATED_STATE ? nodes.size() : 0;
-        return new PlannedNode(active.name(), door, NodeRole.ACTIVE, why(active), false, anyOf);
+        return new PlannedNode(active.name(), door, NodeRole.ACTIVE, why(active), false, anyOf, "");
     }
 
     /// Says why a node with trouble can't be read, as a clause.
@@ -173,7 +184,9 @@ public final class ExpectedNodes {
     /// a standby's reload would reach it before the new binary is verified, and where a standby
     /// that can't migrate the plugin's data may crash.
     private static List<PlannedNode> oneAfterTheOther(
-            List<Node> nodes, List<NodeAddress> chosen, ServerTraits traits) {
+            ClusterSnapshot snapshot, List<NodeAddress> chosen) {
+        List<Node> nodes = snapshot.nodes().known().orElse(List.of());
+        ServerTraits traits = snapshot.traits();
         boolean activeFirst = traits.hazards().standbyReloadsActive() || traits.standbysCanCrash();
         return chosen.stream()
                 .map(a -> {
@@ -181,20 +194,22 @@ public final class ExpectedNodes {
                             nodes.stream()
                                     .filter(n -> n.asked().equals(a))
                                     .min(Comparator.comparing(n -> !n.active()));
-                    return asked(nodes, node, a, traits);
+                    return asked(snapshot, node, a);
                 })
                 .sorted(Comparator.comparing(n -> (n.role() == NodeRole.ACTIVE) != activeFirst))
                 .toList();
     }
 
     private static PlannedNode asked(
-            List<Node> nodes, Optional<Node> node, NodeAddress asked, ServerTraits traits) {
+            ClusterSnapshot snapshot, Optional<Node> node, NodeAddress asked) {
+        List<Node> nodes = snapshot.nodes().known().orElse(List.of());
+        ServerTraits traits = snapshot.traits();
         PlannedNode column =
                 new PlannedNode(
                         node.map(Node::name).orElse(asked.value()),
                         asked,
                         node.map(Node::role).orElse(NodeRole.UNKNOWN),
-                        traits.othersRunPlugins() ? whyAmbiguous(nodes, node) : null);
+                        node.filter(Balancing.of(snapshot)::hides).isPresent() ? BALANCED : null);
         return traits.othersRunPlugins() ? shared(nodes, column) : column;
     }
 
@@ -228,13 +243,6 @@ public final class ExpectedNodes {
                         case ANSWER_FOR_THEMSELVES, RUN_NO_PLUGINS -> null;
                     };
         };
-    }
-
-    /// Returns why another node may answer for the asked one.
-    private static @Nullable String whyAmbiguous(List<Node> nodes, Optional<Node> node) {
-        return nodes.size() > 1 && node.filter(n -> n.way() == Node.Way.BALANCED).isPresent()
-                ? "it is reached through another address, where a different node may answer"
-                : null;
     }
 
     /// Marks a node whose address others share, because any of them may then answer.

@@ -8,9 +8,11 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.RiskKind;
 import dev.reseat.reload.RunningNodes;
+import dev.reseat.reload.UnseenCure;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.Balancing;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
@@ -44,6 +46,15 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
     void stepDown() {
         active();
         rightToStepDown();
+        versions();
+        if (!new FailoverCandidates(snapshot).any()
+                && snapshot.nodes() instanceof Part.Partial<?> partial) {
+            found.stop(
+                    Code.NO_SUCCESSOR,
+                    "Reseat can’t tell whether another node can take over: %s. %s"
+                            .formatted(partial.why().brief(), partial.why().advice()));
+            return;
+        }
         if (!new FailoverCandidates(snapshot).any()) {
             found.stop(
                     Code.NO_SUCCESSOR, "No other node can take over. Restart the server instead.");
@@ -170,7 +181,11 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
                 found.stop(
                         Code.NODE_NOT_ALONE,
                         List.of(n.name()),
-                        n.name() + " can’t be reloaded by itself: " + n.unseen() + ".");
+                        n.name()
+                                + " can’t be reloaded by itself: "
+                                + n.unseen()
+                                + "."
+                                + UnseenCure.of(plan).map(cure -> " " + cure).orElse(""));
             }
         }
         if (plan.traits().hazards().standbyReloadsActive()
@@ -249,16 +264,14 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
 
     private String leftOut() {
         Set<String> planned =
-                plan.nodes().stream().map(PlannedNode::name).collect(Collectors.toSet());
+                plan.nodes().stream().map(PlannedNode::listedName).collect(Collectors.toSet());
         return Plurals.some(
                 nodes().stream().map(Node::name).filter(n -> !planned.contains(n)).toList());
     }
 
     private void address() {
         Optional<Node> active = snapshot.active();
-        if (active.filter(n -> n.way() == Node.Way.BALANCED).isPresent()
-                && plan.traits().othersRunPlugins()
-                && nodes().size() > 1) {
+        if (active.filter(Balancing.of(snapshot)::hides).isPresent()) {
             found.warn(
                     RiskKind.HITS_OTHERS,
                     Code.ASKED_ELSEWHERE,

@@ -98,7 +98,7 @@ record ReportChecks(ClusterSnapshot snapshot, List<PlannedNode> nodes) {
     }
 
     private List<String> unseen() {
-        return nodes.stream().filter(n -> n.unseen() != null).map(PlannedNode::name).toList();
+        return nodes.stream().filter(n -> n.unseen() != null).map(PlannedNode::listedName).toList();
     }
 
     private String raftId(PlannedNode planned) {

@@ -285,10 +285,19 @@ final class StandbyFiles {
                             Check.Level.WARNING,
                             Code.SUCCESSOR_OPENS_CONNECTIONS,
                             standbys,
-                            "Database connections stop issuing credentials if the next active node can’t start their plugin, and Reseat won’t notice. Check first: %s."
-                                    .formatted(Plurals.some(names)),
+                            "Database connections stop issuing credentials if the next active node can’t start their plugin, and Reseat won’t notice. Check first: %s.%s"
+                                    .formatted(
+                                            Plurals.some(names), onlyBuiltins ? "" : whyUnread()),
                             commands(plan, programs)));
         }
+    }
+
+    /// Says why connections are unknown, after a blank. Empty if all were read.
+    private String whyUnread() {
+        return snapshot.databases().known().orElse(Databases.NONE).closed().stream()
+                .findFirst()
+                .map(closed -> " " + closed.why().what())
+                .orElse("");
     }
 
     private static boolean hasExternalDatabasePlugin(Catalog catalog) {

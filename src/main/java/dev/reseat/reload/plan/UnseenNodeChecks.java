@@ -4,8 +4,10 @@ import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RiskKind;
+import dev.reseat.reload.UnseenCure;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.Raft;
@@ -14,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// Names the nodes whose results Reseat won't have: those that serve where it can't see them, and those that run nothing now.
@@ -57,7 +60,7 @@ record UnseenNodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
             if (n.unseen() != null
                     && !n.needsRestart()
                     && (plan.reachesAll() || n.equals(plan.nodes().getFirst()))) {
-                unseen.put(n.name(), n.unseen());
+                unseen.put(n.listedName(), n.unseen());
             }
         }
         // An unnamed standby can be any of the listed nodes, so use only the plan's names.
@@ -79,10 +82,14 @@ record UnseenNodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
             add(
                     names,
                     "Reseat can’t check %s (%s%s). If the reload fails there, Reseat may miss that and continue."
-                            .formatted(
-                                    Plurals.some(unnamed && !planned.isEmpty() ? planned : names),
-                                    reasons.iterator().next(),
-                                    reasons.size() > 1 ? ", …" : ""));
+                                    .formatted(
+                                            Plurals.some(
+                                                    unnamed && !planned.isEmpty()
+                                                            ? planned
+                                                            : names),
+                                            reasons.iterator().next(),
+                                            reasons.size() > 1 ? ", …" : "")
+                            + cure().map(cure -> " " + cure).orElse(""));
         }
         if (!beside.isEmpty() && !unnamed) {
             found.note(
@@ -95,5 +102,16 @@ record UnseenNodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
 
     private void add(List<String> nodes, String text) {
         found.warn(RiskKind.UNSEEN, Code.UNSEEN_NODES, nodes, text);
+    }
+
+    /// A route that leads elsewhere or refuses the token has a cure of its own.
+    private Optional<String> cure() {
+        return snapshot.nodes().known().orElse(List.of()).stream()
+                .filter(Node::unrouted)
+                .flatMap(n -> n.failure().stream())
+                .filter(VaultFailure.RouteFailed.class::isInstance)
+                .map(why -> why.what() + " " + why.advice())
+                .findFirst()
+                .or(() -> UnseenCure.of(plan));
     }
 }

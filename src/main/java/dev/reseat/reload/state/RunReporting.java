@@ -93,7 +93,7 @@ public final class RunReporting {
                 all().stream().filter(r -> !r.unnamedErrors().isEmpty()).toList();
         return IntStream.range(1, plan.nodes().size())
                 .filter(n -> unnamed.stream().anyMatch(r -> !r.succeededAt(n)))
-                .mapToObj(n -> plan.nodes().get(n).name())
+                .mapToObj(n -> plan.nodes().get(n).listedName())
                 .toList();
     }
 
@@ -103,7 +103,7 @@ public final class RunReporting {
         return new ReportedError(
                 step.number(),
                 step.mounts().stream().map(plan.mounts()::get).toList(),
-                node == null ? reports.unnamedSenders() : plan.nodes().get(node).name(),
+                node == null ? reports.unnamedSenders() : plan.nodes().get(node).listedName(),
                 report.words());
     }
 }

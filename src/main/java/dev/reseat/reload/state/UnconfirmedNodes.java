@@ -17,7 +17,7 @@ public final class UnconfirmedNodes {
             int node = n;
             if (run.mountsTouchedAt(node).stream()
                     .anyMatch(m -> !run.confirmed(new CellRef(m, node)))) {
-                names.add(run.nodes().get(node).name());
+                names.add(run.nodes().get(node).listedName());
             }
         }
         run.plan().unseenNodeChecks().forEach(check -> names.addAll(check.nodes()));

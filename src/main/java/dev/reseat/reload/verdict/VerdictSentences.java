@@ -10,6 +10,7 @@ import dev.reseat.reload.Remark.Topic;
 import dev.reseat.reload.Reporting;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.Stop;
+import dev.reseat.reload.UnseenCure;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.state.Cell;
 import dev.reseat.reload.state.CellState;
@@ -506,6 +507,9 @@ final class VerdictSentences {
         if (word == Verdict.Word.PARTIAL || word == Verdict.Word.FAILED) {
             uncheckedNodes().ifPresent(other);
         }
+        if (!touched.isEmpty()) {
+            UnseenCure.of(plan).ifPresent(other);
+        }
         run.stopped().filter(s -> !told(s)).ifPresent(s -> other.accept(s.why()));
         boolean saidNoActive = detail == Verdict.Detail.UNCONFIRMED && onlyActiveMissing();
         newActive()
@@ -622,7 +626,7 @@ final class VerdictSentences {
                                 || run.reports().of(run.stepOf(p)).isEmpty())
                 .map(p -> run.nodes().get(p.node()))
                 .filter(n -> !n.needsRestart())
-                .forEach(n -> unseen.add(n.name()));
+                .forEach(n -> unseen.add(n.listedName()));
         return unseen.isEmpty() || run.takenOver().filter(t -> t.asked() == null).isPresent()
                 ? Optional.empty()
                 : Optional.of("Not everything could be checked on " + Plurals.some(unseen) + ".");

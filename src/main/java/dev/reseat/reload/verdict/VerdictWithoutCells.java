@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Decides the verdict where no cell can: after a step-down, and if a version couldn't be set. Pure.
 final class VerdictWithoutCells {
@@ -293,15 +294,23 @@ final class VerdictWithoutCells {
         String open =
                 joined(
                         List.of(
-                                otherMounts.now() != null && otherMounts.now().untold().isEmpty()
-                                        ? ""
-                                        : "Not all plugins could be checked.",
+                                unchecked(otherMounts.now()),
                                 plan.says(Check.Code.SUCCESSOR_OPENS_CONNECTIONS)
                                         ? "Database connections weren’t checked. Request credentials to see whether they open there."
                                         : ""));
         return open.isEmpty()
                 ? new Verdict(VERIFIED, active + ", and all mounts of external plugins answer.", "")
                 : new Verdict(ACCEPTED, Detail.UNCONFIRMED, active + ".", open);
+    }
+
+    /// Says why a survey is incomplete. Empty if it isn't.
+    private static String unchecked(ReloadEvent.@Nullable Surveyed survey) {
+        if (survey == null) {
+            return "Not all plugins could be checked.";
+        }
+        return survey.untold().isEmpty()
+                ? ""
+                : "Not all plugins could be checked (%s).".formatted(Plurals.some(survey.untold()));
     }
 
     private Optional<Verdict> notReloaded() {

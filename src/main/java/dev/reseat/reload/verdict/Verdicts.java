@@ -1,6 +1,5 @@
 package dev.reseat.reload.verdict;
 
-import dev.reseat.reload.state.StepReports;
 import static dev.reseat.reload.Verdict.Word.ACCEPTED;
 import static dev.reseat.reload.Verdict.Word.DISPATCHED;
 import static dev.reseat.reload.Verdict.Word.FAILED;
@@ -11,6 +10,7 @@ import static dev.reseat.reload.Verdict.Word.REFUSED;
 import static dev.reseat.reload.Verdict.Word.UNKNOWN;
 import static dev.reseat.reload.Verdict.Word.VERIFIED;
 
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadPlan;
@@ -23,6 +23,7 @@ import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.EventText;
 import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.StepReports;
 import dev.reseat.reload.state.StepState;
 import dev.reseat.reload.state.UnconfirmedNodes;
 import dev.reseat.vault.answer.Answer;
@@ -102,7 +103,10 @@ public final class Verdicts {
             return verdict(NOTHING_MATCHED, "The server didn’t reload any mounts.");
         }
         long bad = count(CellState::bad);
-        if (bad > 0 && bad == touched.size() && !onlyCannotSave()) {
+        // One answer through a load balancer doesn't show that the other nodes have failed.
+        boolean othersOpen =
+                plan.reachesAll() && plan.nodes().stream().anyMatch(PlannedNode::balanced);
+        if (bad > 0 && bad == touched.size() && !othersOpen && !onlyCannotSave()) {
             return verdict(FAILED, sentences.trouble());
         }
         if (bad > 0

@@ -32,6 +32,9 @@ public record NodeReport(Node node, Said said) {
         if (there > 1 && traits.othersRunPlugins()) {
             return Optional.of("several nodes share its address, so any of them may respond");
         }
+        if (Balancing.of(snapshot).hides(node)) {
+            return Optional.of("any node behind %s may respond".formatted(node.asked()));
+        }
         if (node.seal().closed()) {
             return Optional.of("it is " + node.seal().label() + " and runs no plugins");
         }

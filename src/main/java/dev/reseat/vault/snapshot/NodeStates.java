@@ -29,11 +29,13 @@ final class NodeStates {
     private final List<Host> hosts;
     private final ServerTraits traits;
     private final boolean spared;
+    private final Balancing balancing;
 
     NodeStates(ClusterSnapshot snapshot) {
         this.traits = snapshot.traits();
         this.hosts = snapshot.external().hosts();
         this.spared = spared(snapshot);
+        this.balancing = Balancing.of(snapshot);
         snapshot.nodes()
                 .known()
                 .orElse(List.of())
@@ -120,7 +122,10 @@ final class NodeStates {
     private MountState found(Mount mount, List<Row> reported, MountState own) {
         List<Row> down = where(reported, r -> !r.down().isEmpty());
         if (!down.isEmpty()) {
-            boolean everywhere = down.size() == reported.size() && without(reported).isEmpty();
+            boolean everywhere =
+                    down.size() == reported.size()
+                            && without(reported).isEmpty()
+                            && down.stream().noneMatch(this::fromAnyNode);
             return MountState.Down.of(
                     names(down),
                     everywhere,
@@ -168,7 +173,12 @@ final class NodeStates {
 
     private String name(Row row) {
         Node node = nodes.get(row.node());
-        return node == null ? row.node().value() : node.name();
+        return node == null ? row.node().value() : balancing.answering(node);
+    }
+
+    private boolean fromAnyNode(Row row) {
+        Node node = nodes.get(row.node());
+        return node != null && balancing.hides(node);
     }
 
     private String difference(Mount mount, List<Row> others) {

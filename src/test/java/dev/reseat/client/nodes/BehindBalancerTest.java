@@ -11,6 +11,7 @@ import dev.reseat.client.PlayedCluster;
 import dev.reseat.client.Replay;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Node;
@@ -170,5 +171,13 @@ class BehindBalancerTest {
             balancer.deny("auth/token/lookup-self");
             assertNull(nodes(connect(Product.OPENBAO)).getLast().trouble());
         }
+    }
+
+    @Test
+    void aServerWithoutAListIsNotTakenForASingleNode() {
+        balancer.server()
+                .play("GET", "/v1/sys/ha-status", 404, "{\"errors\":[\"unsupported path\"]}");
+
+        assertInstanceOf(Part.Partial.class, connect(Product.VAULT_ENTERPRISE).readNodes());
     }
 }

@@ -35,6 +35,7 @@ import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.snapshot.Raft;
@@ -294,5 +295,68 @@ class StepDownTest {
         assertEquals(NextStep.Kind.STEP_DOWN, steps.getFirst().kind());
         assertTrue(run.finished(), "that the canary can’t save was predicted, and stops nothing");
         assertFalse(Damage.of(run).none());
+    }
+
+    @Test
+    void theRightThatTheCheckLacksIsNamed() throws Exception {
+        String gap = "child namespaces of root: the token lacks list on sys/namespaces";
+        Verdict verdict =
+                stage.run(cluster(plan).external(new ExternalMounts(List.of(), List.of(gap))), plan)
+                        .verdict()
+                        .orElseThrow();
+
+        assertTrue(verdict.beside().contains(gap), verdict::beside);
+    }
+
+    @Test
+    void withoutExternalMountsNothingIsLeftToCheck() throws Exception {
+        assertEquals(
+                Verdict.Word.VERIFIED,
+                SimulatedRun.word(stage.run(cluster(plan).external(ExternalMounts.NONE), plan)));
+    }
+
+    @Test
+    void withoutTheListOfNodesItsRightIsNamed() {
+        Part<List<Node>> active =
+                Example.partial(Example.threeNodes().subList(0, 1), "read on sys/ha-status");
+
+        CheckedPlans.assertSays(
+                stepDown(snapshot().withNodes(active)),
+                Check.Level.STOP,
+                Code.NO_SUCCESSOR,
+                "sys/ha-status");
+    }
+
+    @Test
+    void mixedVersionsAreNamed() {
+        List<Node> mixed =
+                Example.threeNodes().stream()
+                        .map(n ->
+                                n.answered(
+                                        n.asked(),
+                                        n.role(),
+                                        n.seal(),
+                                        n.active() ? "2.6.2" : "2.7.2"))
+                        .toList();
+
+        CheckedPlans.assertSays(
+                stepDown(snapshot().withNodes(Example.known(mixed))),
+                WARNING,
+                Code.MIXED_SERVER_VERSIONS,
+                "2.6.2, 2.7.2");
+    }
+
+    @Test
+    void aCheckWithoutAnActiveNodeSaysSoInASentence() throws Exception {
+        ReloadPlan vault = stepDown(CheckedPlans.tuned(Example.VAULT_1_20));
+        ScriptedCluster cluster = cluster(vault);
+        ReloadRun run = stage.run(cluster, vault);
+
+        ReloadRun checked = stage.again(run, cluster.nodes(() -> Example.known(led("none"))));
+
+        String text = EventText.checkedAgain(checked.checkedAgain().orElseThrow(), vault);
+        assertTrue(
+                text.endsWith("Couldn’t check any mount, because Reseat finds no active node"),
+                text);
     }
 }

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.Test;
 
 /// The columns of a plan, the nodes that can be read, and the one that gets the requests.
 class PlannedNodesTest {
+    private static final String BEHIND = "a node behind " + Example.address("lb") + " unseen";
+
     private static List<String> columns(ReloadPlan plan) {
         return plan.nodes().stream()
                 .map(n -> n.name() + (n.unseen() == null ? "" : " unseen"))
@@ -73,8 +75,8 @@ class PlannedNodesTest {
         ClusterSnapshot shared =
                 snapshot(BAO_2_7, tuned("docs", 1), rows("docs")).withNodes(Example.known(nodes));
 
-        assertEquals(List.of("bao-0 unseen", "bao-1 unseen", "bao-2"), columns(global(shared)));
-        assertEquals(List.of("bao-0 unseen"), columns(plan(shared, Pace.CAREFUL)));
+        assertEquals(List.of(BEHIND, "bao-1 unseen", "bao-2"), columns(global(shared)));
+        assertEquals(List.of(BEHIND), columns(plan(shared, Pace.CAREFUL)));
         // If standbys forward everything, a shared address doesn't matter.
         ClusterSnapshot forwarding =
                 snapshot(VAULT_1_15, tuned("docs", 1), rows("docs"))
@@ -89,7 +91,7 @@ class PlannedNodesTest {
         ClusterSnapshot snapshot =
                 snapshot(BAO_2_7, tuned("docs", 1), rows("docs")).withNodes(Example.known(nodes));
         ReloadPlan plan = plan(snapshot, Pace.CAREFUL);
-        assertEquals(List.of("bao-0 unseen"), columns(plan));
+        assertEquals(List.of(BEHIND), columns(plan));
         assertTrue(plan.checks().stream().anyMatch(c -> c.code() == Code.ASKED_ELSEWHERE));
         assertEquals(
                 List.of("bao-0"),

@@ -1,0 +1,6 @@
+package dev.reseat.cli;
+
+import dev.reseat.servers.SharedVault;
+
+@SharedVault
+class BalancerVaultRealTest extends ThroughBalancer {}
