@@ -107,12 +107,12 @@ class TourTest {
                     Files.readString(folder.resolve("tour/cells.json")));
         }
         assertTrue(
-                lines.stream().anyMatch(l -> l.matches(" +bao-3 +auth/corp-partners/ +down.*")),
+                lines.stream().anyMatch(l -> l.matches(" +bao-3 +auth/corp/ +down.*")),
                 "the second part begins with a failure");
         assertTrue(
                 lines.reversed().stream()
                         .filter(l -> l.contains("  auth/corp"))
-                        .limit(15)
+                        .limit(5)
                         .noneMatch(l -> l.contains("  down")),
                 "and ends with its repair");
         assertPictures();

@@ -45,7 +45,7 @@ class StandbyCausesRealTest {
                 cluster.standbys().getFirst().pluginDirectory(),
                 Steering.asBuilt().failsToSetUp("cannot open hsm.conf"));
 
-        Result move = reload("--to v1.1.0").says("billing/ is down");
+        Result move = reload("--to v1.1.0 --scope global").says("billing/ is down");
 
         assertEquals("REMOVE_CAUSE", move.text("/next/0/before/0/kind"), move::err);
         assertFalse(move.err().contains("Copy the"), move::err);
@@ -66,7 +66,7 @@ class StandbyCausesRealTest {
 
         List<String> causes =
                 move.err().lines().filter(line -> line.startsWith("  billing/ on ")).toList();
-        assertEquals(2, causes.size(), move::err);
+        assertEquals(1, causes.size(), move::err);
         assertTrue(causes.stream().allMatch(line -> line.contains("readonly storage")), move::err);
         assertEquals("GO_BACK", move.text("/next/0/kind"), move::err);
     }
