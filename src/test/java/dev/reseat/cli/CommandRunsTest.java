@@ -148,6 +148,7 @@ class CommandRunsTest {
         CommandUser user = at(SimulatedServer.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING);
         Result failed = user.json("reload --due --yes --accept FAILS_ON_NODE").ends(3);
         Result stopped = next(user, failed, "HEAL").refused(3, "RISK_NOT_ACCEPTED");
+        assertFalse(stopped.err().contains("v0.9.1, which has failed"), stopped::err);
 
         assertEquals("GO_BACK", stopped.text("/next/0/kind"));
         next(user, stopped, "GO_BACK").ends(0);
@@ -156,7 +157,8 @@ class CommandRunsTest {
     @Test
     void aRehearsalThatCannotBeginIsNotTriedButHasToBeAccepted() {
         CommandUser user = at(SimulatedServer.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING);
-        Result failed = user.json("reload --due --yes --accept FAILS_ON_NODE").ends(3);
+        Result failed =
+                user.json("reload --due --yes --scope global --accept FAILS_ON_NODE").ends(3);
         started.getLast().copyPrograms("bao-3");
         String repair =
                 "reload --mount %s --node bao-3 --rehearse --yes"

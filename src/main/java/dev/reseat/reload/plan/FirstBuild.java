@@ -58,6 +58,7 @@ final class FirstBuild {
         Set<NodeAddress> nodes =
                 rows.stream()
                         .filter(r -> !r.down().isEmpty() && !Probe.Down.tainted(r.down()))
+                        .filter(r -> !failedWithAnother(r))
                         .filter(r ->
                                 mounts.contains(r.mount())
                                         || r.setTo().equals(change.from().version()))
@@ -66,6 +67,15 @@ final class FirstBuild {
         return snapshot.nodes().known().orElse(List.of()).stream()
                 .filter(n -> nodes.contains(n.asked()))
                 .map(Node::name);
+    }
+
+    /// After a failed reload of its own node, a mount goes on showing the build that it ran before.
+    private boolean failedWithAnother(Row row) {
+        return now.failuresOf(row.mount()).stream()
+                .anyMatch(f ->
+                        f.node().asked().equals(row.node())
+                                && !f.ofNeighbor()
+                                && !f.tried(change.from()));
     }
 
     private Stream<String> remembered() {
