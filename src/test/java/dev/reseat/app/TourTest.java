@@ -107,7 +107,7 @@ class TourTest {
                     Files.readString(folder.resolve("tour/cells.json")));
         }
         assertTrue(
-                lines.stream().anyMatch(l -> l.matches(" +bao-3 +auth/corp/ +down.*")),
+                lines.stream().anyMatch(l -> l.matches(" +bao-3 +auth/corp-partners/ +down.*")),
                 "the second part begins with a failure");
         assertTrue(
                 lines.reversed().stream()

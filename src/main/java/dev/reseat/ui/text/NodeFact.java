@@ -48,9 +48,22 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
             if (unconfirmed.contains(name) && counts.together().done()) {
                 counts.unconfirmed();
             }
-            facts.add(of(n, name, counts, known ? damage.at(name) + broken : 0));
+            if (known && run.hasStopped(name)) {
+                facts.add(stopped(n, name));
+            } else {
+                facts.add(of(n, name, counts, known ? damage.at(name) + broken : 0));
+            }
         }
         return facts;
+    }
+
+    private static NodeFact stopped(int number, String name) {
+        return new NodeFact(
+                number,
+                name,
+                Messages.text("run.nodeStopped"),
+                DOWN.tone(),
+                new StatusCounts().add(DOWN, 1));
     }
 
     /// @param down the number of mounts and connections that are known to be down now
@@ -76,7 +89,9 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
         for (int n = 0; n < names.size(); n++) {
             String name = names.get(n);
             int down = damage.at(name);
-            if (down > 0) {
+            if (run.hasStopped(name)) {
+                facts.add(stopped(n, name));
+            } else if (down > 0) {
                 facts.add(of(n, name, onlyDown(run, down), down));
             } else if (othersRespond
                     && run.plan().traits().othersRunPlugins()

@@ -11,6 +11,7 @@ import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.advice.Ledger;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.session.Scope;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.vault.answer.Answer;
@@ -136,7 +137,7 @@ class FailedReloadPicturesTest {
                 picture(
                         "failed-on-standby",
                         FailedReloadPicturesTest::failedOnStandby,
-                        w -> w.choose(BOTH),
+                        w -> w.choose(BOTH).parts.reload().setScope(Scope.GLOBAL),
                         "Reload payroll/ on that node first."),
                 picture(
                         "failed-way-back",
@@ -146,7 +147,7 @@ class FailedReloadPicturesTest {
                 small(
                         "failed-on-standby",
                         FailedReloadPicturesTest::failedOnStandby,
-                        w -> w.choose(BOTH),
+                        w -> w.choose(BOTH).parts.reload().setScope(Scope.GLOBAL),
                         "Reload payroll/ on that node first."),
                 small(
                         "failed-way-back",

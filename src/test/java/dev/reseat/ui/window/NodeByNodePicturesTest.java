@@ -108,6 +108,6 @@ class NodeByNodePicturesTest {
                             failed(begin(w.go(Screen.BOARD)));
                             w.press("#run-evidence");
                         },
-                        "Reload auth/corp/ on bao-2"));
+                        "Reload auth/corp-partners/ on bao-2"));
     }
 }

@@ -52,7 +52,7 @@ class PlanPicturesTest {
                                 bao,
                                 w -> w.review(MOUNTS),
                                 CONTEXT,
-                                "Global (all 5 nodes)"),
+                                "Node by node"),
                         both("confirm-vault", vault, w -> w.review(MOUNTS), CONTEXT, HOST),
                         both(
                                 "confirm-rehearsal",

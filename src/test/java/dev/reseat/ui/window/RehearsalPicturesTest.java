@@ -106,7 +106,7 @@ class RehearsalPicturesTest {
                                             MountPath.auth("corp-ci")));
                             fail(w);
                         },
-                        "3 risks"),
+                        "4 risks"),
                 small(
                         "rehearsal-failed-confirmed",
                         RehearsalPicturesTest::allowed,

@@ -140,10 +140,11 @@ class ReloadJourneyTest {
     @Test
     void whoBeginsAtTheBoardStaysThereUntilTheVerdictIsClosed() {
         WindowModel model = open(Environment.LOCAL);
+        robot.interact(() -> reload().setScope(Scope.GLOBAL));
+        until(() -> !reload().planning());
         robot.interact(() -> {
             model.go(Screen.BOARD);
             assertFalse(robot.shows("#board-stage"));
-            reload().setScope(Scope.GLOBAL);
             reload().review();
             reload().send("");
         });

@@ -128,7 +128,7 @@ class SilencePicturesTest {
     @TestFactory
     Stream<DynamicTest> ends() {
         String held = "it is held for approval, with the accessor lpqSrwrXX5Smj4lN6Y2g1xf7";
-        Day cutOff = Day.of(Example.BAO_2_7, c -> c.refuse(8, RecordedCalls.REFUSED));
+        Day cutOff = Day.of(Example.BAO_2_7, c -> c.refuse(10, RecordedCalls.REFUSED));
         return Stream.of(
                 end(
                         "hangs",
@@ -151,7 +151,7 @@ class SilencePicturesTest {
                 end(
                         "new-leader",
                         Example.BAO_2_7,
-                        c -> c.after(7, () -> c.with(Program.MISSING, "bao-1").lead("bao-1")),
+                        c -> c.after(9, () -> c.with(Program.MISSING, "bao-1").lead("bao-1")),
                         "6 mounts are down on bao-1"),
                 end(
                         "serves-on",

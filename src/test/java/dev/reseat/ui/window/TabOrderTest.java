@@ -8,6 +8,7 @@ import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.fakes.FixedAppearance;
 import dev.reseat.fakes.SampleCluster;
+import dev.reseat.session.Scope;
 import dev.reseat.ui.kit.Theme;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.window.fixtures.FocusRings;
@@ -211,6 +212,7 @@ class TabOrderTest {
     void aQuestionKeepsTheKeyboardAndLeadsItRoundBothWays() throws Exception {
         KeyboardWindow window = window();
         window.act(() -> window.model.selection().set(SampleWindow.THREE));
+        window.act(() -> window.parts.reload().setScope(Scope.GLOBAL));
         window.act(() -> window.parts.reload().review());
         window.at("#reload-confirm-name").robot.write("bao.eu.example.com");
         List<Stop> stops = assertSameWayBack(window.scene);
