@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A reload of `payroll/` goes node by node, and doesn't reach all of them.
+/// A reload goes node by node, and doesn't reach all of them.
 class UnfinishedWalkTest {
     @TempDir private Path folder;
     private FailureRig rig;
@@ -41,8 +41,8 @@ class UnfinishedWalkTest {
         rig.close();
     }
 
-    private ReloadPlan walk() {
-        ReloadTarget target = rig.choice(Pace.CAREFUL, "payroll/").target();
+    private ReloadPlan walk(String... paths) {
+        ReloadTarget target = rig.choice(Pace.CAREFUL, paths).target();
         ReloadPlan plan =
                 rig.plan(
                         new ReloadChoice(
@@ -76,7 +76,7 @@ class UnfinishedWalkTest {
     void goingBackEndsNoFailureOfANodeThatIsAway() throws JournalException {
         List<Node> nodes = Example.threeNodes();
         rig.record(
-                walk(),
+                walk("payroll/"),
                 r ->
                         worksOnTwoNodes(r, NEW)
                                 .sent(2)
@@ -86,11 +86,30 @@ class UnfinishedWalkTest {
         rig.nodes(List.of(nodes.get(0), nodes.get(1), sealed(nodes.get(2))));
         rig.put(Example.mount("payroll/", "docs", OLD.version(), NEW));
 
-        rig.record(walk(), r -> worksOnTwoNodes(r, OLD).closed());
+        rig.record(walk("payroll/"), r -> worksOnTwoNodes(r, OLD).closed());
 
         assertEquals(
                 List.of("bao-2"),
                 rig.recorded().open().stream().map(f -> f.node().name()).toList());
+    }
+
+    @Test
+    void aMountThatHasReachedOneNodeIsNotCountedOnAll() throws JournalException {
+        ReloadRun run =
+                rig.record(
+                        walk("crm/", "payroll/"),
+                        r -> {
+                            worksOnTwoNodes(r, NEW).sent(2).done(2).seen(0, 2, NEW);
+                            r.sent(3)
+                                    .done(3)
+                                    .seen(1, 0, NEW)
+                                    .stopped(ReloadEvent.Cause.PERSON, "Stopped.")
+                                    .closed();
+                        });
+
+        assertEquals(
+                "Stopped before the last node had every mount. 1 mount now runs v2.0.0 on 3 nodes.",
+                run.verdict().orElseThrow().sentence());
     }
 
     @Test
@@ -99,7 +118,7 @@ class UnfinishedWalkTest {
                 List.of(new ReloadEvent.Setting(0, NEW.version(), NEW));
         ReloadRun run =
                 rig.record(
-                        walk(),
+                        walk("payroll/"),
                         r ->
                                 r.sent(0)
                                         .answered(0, FailureRig.failed("payroll/"))

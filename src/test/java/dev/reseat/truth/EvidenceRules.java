@@ -13,6 +13,8 @@ import dev.reseat.vault.answer.Probe;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,9 @@ final class EvidenceRules {
     /// Words that say that the server did all that was asked. Every plan here names mounts that exist.
     private static final Set<Verdict.Word> WHOLE =
             Set.of(Verdict.Word.VERIFIED, Verdict.Word.ACCEPTED, Verdict.Word.NOTHING_MATCHED);
+
+    private static final Pattern MOUNTS_ON_NODES =
+            Pattern.compile("(\\d+) mounts (?:now run \\S+|respond) on (\\d+) nodes");
 
     private final Played played;
     private final List<String> problems = new ArrayList<>();
@@ -36,6 +41,7 @@ final class EvidenceRules {
                 .ifPresent(verdict -> {
                     furtherSteps();
                     whole(verdict);
+                    counts(verdict);
                     errors(verdict);
                     if (verdict.confirmed()) {
                         seen();
@@ -68,6 +74,16 @@ final class EvidenceRules {
                 && played.hidden(spot(place).node())
                 && played.plan().unseenNodeChecks().stream()
                         .anyMatch(c -> c.nodes().contains(name));
+    }
+
+    private void counts(Verdict verdict) {
+        Matcher said = MOUNTS_ON_NODES.matcher(verdict.sentence());
+        long answered = played.run().placedCells().filter(p -> p.cell().responds()).count();
+        if (said.find()
+                && Long.parseLong(said.group(1)) * Long.parseLong(said.group(2)) > answered) {
+            problems.add(
+                    "%s: but only %d answered (mount x node)".formatted(said.group(), answered));
+        }
     }
 
     private void whole(Verdict verdict) {

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -342,12 +343,23 @@ final class VerdictSentences {
                         .map(CellRef::node)
                         .collect(Collectors.toSet());
         List<CellRef> sure =
-                touched.stream()
-                        .filter(p -> !unsure.contains(p.node()) && run.cells().at(p).responds())
-                        .toList();
+                onEachNode(
+                        touched.stream()
+                                .filter(p ->
+                                        !unsure.contains(p.node()) && run.cells().at(p).responds())
+                                .toList());
         return sure.isEmpty()
                 ? ""
                 : sure.stream().allMatch(this::verified) ? running(sure) : respond(sure);
+    }
+
+    /// Keeps the mounts that have a place on each of these nodes. Node by node, a run can stop in the middle of a batch.
+    private static List<CellRef> onEachNode(List<CellRef> places) {
+        long nodes = places.stream().map(CellRef::node).distinct().count();
+        Map<Integer, Long> byMount =
+                places.stream()
+                        .collect(Collectors.groupingBy(CellRef::mount, Collectors.counting()));
+        return places.stream().filter(p -> byMount.getOrDefault(p.mount(), 0L) == nodes).toList();
     }
 
     private boolean verified(CellRef place) {
