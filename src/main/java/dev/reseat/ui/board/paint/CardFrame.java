@@ -37,7 +37,7 @@ record CardFrame(BoardCanvas brush, BoardState board, boolean focus) {
         double u = brush.unit();
         if (board.recentChanges().of(e) > 0) {
             boolean left = e instanceof Element.OfPlugin || e instanceof Element.OfNode;
-            double x = Math.rint(left ? b.left() + 4 * u : b.right() - 7 * u);
+            double x = Math.rint(left ? b.left() + 4 * u : b.right() - 5 * u);
             brush.bar(x, y + Math.rint(7 * u), Math.rint(3 * u), h - 2 * Math.rint(7 * u));
         }
         if (focus && board.focuses(e)) {
