@@ -1,0 +1,142 @@
+package dev.reseat.app;
+
+import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.verdict.AttentionNeeded;
+import dev.reseat.screen.Shown;
+import dev.reseat.session.Recommendation;
+import dev.reseat.ui.reload.ListedSteps;
+import dev.reseat.ui.reload.model.ReloadModel;
+import dev.reseat.ui.reload.model.ReloadState;
+import dev.reseat.ui.state.DetailsTarget;
+import dev.reseat.ui.window.fixtures.Gallery;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Assessment;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.Labeled;
+import javafx.scene.text.Text;
+
+/// Reads what the window of a [RandomWalk] shows. FX thread only.
+record WalkedWindow(App app, Scene scene) {
+    private static final Pattern DOWN = Pattern.compile("(?:(\\d+) mounts are|.* is) down.*");
+
+    enum Page {
+        DETAILS,
+        PLAN,
+        RUN,
+        NOTHING
+    }
+
+    Stream<Node> all(String selector) {
+        return scene.getRoot().lookupAll(selector).stream().filter(Shown::visible);
+    }
+
+    Optional<Node> find(String selector) {
+        return all(selector).findFirst();
+    }
+
+    String text(String selector) {
+        return find(selector).map(n -> ((Labeled) n).getText()).orElse("");
+    }
+
+    /// Returns true if there was such a button to press.
+    boolean press(String selector) {
+        Optional<Node> button = all(selector).filter(n -> !n.isDisabled()).findFirst();
+        button.ifPresent(b -> ((ButtonBase) b).fire());
+        return button.isPresent();
+    }
+
+    Page page() {
+        if (find("#details").isPresent()) {
+            return Page.DETAILS;
+        }
+        if (find("#run-page").isPresent()) {
+            return Page.RUN;
+        }
+        return find("#reload-scroll").isPresent() ? Page.PLAN : Page.NOTHING;
+    }
+
+    ReloadState state() {
+        return app.reload().stateProperty().get();
+    }
+
+    Set<MountPath> selected() {
+        return app.model().selection().mounts();
+    }
+
+    Assessment cluster() {
+        return app.model().snapshots().shownProperty().get().orElseThrow();
+    }
+
+    /// Returns true once the window has answered the last action. A reload may go on.
+    boolean calm() {
+        ReloadModel reload = app.reload();
+        return state() instanceof ReloadState.Running
+                || (!state().underWay()
+                        && !app.model().readingProperty().get()
+                        && app.model().snapshots().shownProperty().get().isPresent()
+                        && (state().run().isPresent() || !reload.planning())
+                        && !reload.checkAgain().busyProperty().get()
+                        && (ListedSteps.areCurrent(reload) || page() != Page.RUN));
+    }
+
+    boolean runStays() {
+        return state().underWay()
+                || state().run()
+                        .filter(view ->
+                                AttentionNeeded.after(view.run())
+                                        || view.worse()
+                                        || !view.damage().none()
+                                        || !(app.reload().nextSteps().listedProperty().get().best()
+                                                instanceof Recommendation.Nothing))
+                        .isPresent();
+    }
+
+    boolean showsDetails(DetailsTarget item) {
+        return page() == Page.DETAILS
+                && app.model().detailsHistory().openedProperty().get().equals(Optional.of(item));
+    }
+
+    boolean showsPlan(Set<MountPath> mounts) {
+        return page() == Page.PLAN
+                && state() instanceof ReloadState.Planning(var plan, _)
+                && plan.choice().target() instanceof ReloadTarget.OfMounts(var planned)
+                && mounts.equals(Set.copyOf(planned));
+    }
+
+    /// Collects how many mounts are down by the cluster's data, the header and the page of a run.
+    Set<Integer> countsOfDown() {
+        Set<Integer> counts = new TreeSet<>(Set.of(cluster().downEverywhere()));
+        for (String words : List.of(text("#window-down"), text("#reload-verdict-title"))) {
+            Matcher down = DOWN.matcher(words);
+            if (down.matches()) {
+                counts.add(down.group(1) == null ? 1 : Integer.parseInt(down.group(1)));
+            }
+        }
+        return counts;
+    }
+
+    String describe() {
+        return page()
+                + " "
+                + state().getClass().getSimpleName()
+                + ", selected "
+                + selected()
+                + ", down "
+                + countsOfDown()
+                + ": "
+                + find(".panel").stream()
+                        .flatMap(Gallery::visible)
+                        .filter(Text.class::isInstance)
+                        .map(n -> ((Text) n).getText())
+                        .toList();
+    }
+}
