@@ -3,6 +3,7 @@ package dev.reseat.session;
 import dev.reseat.history.RunReports;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.Reporting;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.advice.Ledger;
@@ -27,6 +28,8 @@ import dev.reseat.reload.verdict.ReloadResults;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.Site;
 import dev.reseat.vault.snapshot.FailedReload;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +48,9 @@ import org.jspecify.annotations.Nullable;
 /// Runs plans for all sessions and records them. Opens the journal on first use, so that it doesn't delay the window.
 public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     private static final System.Logger LOG = System.getLogger(JournaledRuns.class.getName());
+
+    /// After this time, the server has dropped the reports on a reload.
+    private static final Duration REPORTS_KEPT = Duration.ofHours(1);
 
     private final Opening opening;
     private final RunClock clock;
@@ -368,6 +374,23 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
                 .forEach(r -> r.record(check));
         recordLateReports(run, check);
         return check;
+    }
+
+    @Override
+    public void readLateReports(Connection on, Site cluster) {
+        Instant since = clock.now().minus(REPORTS_KEPT);
+        try {
+            for (ReloadRun run : memory(cluster).runs()) {
+                if (run.reports().open()
+                        && run.plan().reporting().mode() != Reporting.Mode.DENIED
+                        && run.plan().origin().namespace().equals(on.cluster().namespace())
+                        && run.endedAt().filter(since::isBefore).isPresent()) {
+                    recordLateReports(run, CheckAgain.reports(run, on.cluster(), clock));
+                }
+            }
+        } catch (JournalException _) {
+            // The search for failures reports that.
+        }
     }
 
     private void recordLateReports(ReloadRun run, List<ReloadEvent> check) {

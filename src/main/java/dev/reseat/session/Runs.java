@@ -45,6 +45,9 @@ public interface Runs {
     /// Finds the newest run that has overtaken a series. See [RunSeries#overtakenBy].
     Optional<ReloadRun> overtaking(RunSeries series) throws JournalException;
 
+    /// Adds to recent runs the reports of Vault Enterprise that came after their verdicts.
+    void readLateReports(Connection on, Site cluster);
+
     /// Checks an ended run again.
     ///
     /// @return the events to append

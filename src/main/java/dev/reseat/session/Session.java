@@ -133,6 +133,7 @@ public final class Session {
                                 cluster.namespace(),
                                 shared.clock().instant()));
         cluster.read(last::set);
+        shared.runs().readLateReports(connection, connection.site(last.get()));
         failures.update(last.get());
         Assessment now = Assessment.of(last.get()).with(failures.known());
         see(now);

@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A cluster that returns given snapshots in order at each reading. It doesn't support reloads.
 public final class FakeCluster extends PartialCluster {
+    private volatile ReloadStatus reports = ReloadStatus.EMPTY;
     private List<ClusterSnapshot> snapshots;
     private int readings;
     private int forgotten;
@@ -314,7 +315,12 @@ public final class FakeCluster extends PartialCluster {
 
     @Override
     public Part<ReloadStatus> readStatus(String reloadId) {
-        return new Part.Awaited<>();
+        return Example.known(reports);
+    }
+
+    /// Sets the reports on every global reload.
+    public void reporting(ReloadStatus.Report... all) {
+        reports = new ReloadStatus(List.of(all));
     }
 
     @Override

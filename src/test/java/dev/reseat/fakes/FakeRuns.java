@@ -140,6 +140,9 @@ public final class FakeRuns implements Runs {
         return Optional.empty();
     }
 
+    @Override
+    public void readLateReports(Connection on, Site cluster) {}
+
     /// Sets what the history knows.
     public FakeRuns remembering(Ledger recorded) {
         memory = recorded;

@@ -1,5 +1,10 @@
 package dev.reseat.session;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.fakes.Plans;
@@ -54,10 +59,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /// Plans, runs and remembers global reloads on a scripted Vault Enterprise of three nodes.
 class EnterpriseReportsTest {
@@ -413,5 +414,15 @@ class EnterpriseReportsTest {
                 rig.journal.read(run.plan().id()).orElseThrow().events().stream()
                         .map(e -> EventText.of(e, run))
                         .anyMatch("3 nodes have reported. Waiting 5 min for more"::equals));
+    }
+
+    @Test
+    void statusFindsAnErrorThatCameAfterTheVerdict() throws Exception {
+        run(both(), FIRST, SECOND);
+        assertEquals(List.of(), rig.standing());
+
+        rig.cluster.reporting(FIRST, SECOND, FAILS);
+
+        assertEquals(STANDS, rig.standing());
     }
 }

@@ -15,6 +15,7 @@ import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.RunReporting;
+import dev.reseat.reload.state.StepReports;
 import dev.reseat.reload.state.StepState;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.Cluster;
@@ -22,6 +23,7 @@ import dev.reseat.vault.TestRead;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.answer.ReloadStatus;
 import dev.reseat.vault.answer.TestResult;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.MountLocation;
@@ -97,6 +99,19 @@ public final class CheckAgain {
         new CheckAgain(cluster, new EventRecorder(run, log, clock, _ -> {}), clock, failed)
                 .perform(threads);
         return List.copyOf(log.events());
+    }
+
+    /// Reads only the reports of Vault Enterprise that an ended run still lacks. Blocks.
+    ///
+    /// @return the events to append; none if no further node has reported
+    public static List<ReloadEvent> reports(ReloadRun run, Cluster cluster, RunClock clock) {
+        InMemory log = new InMemory(new ArrayList<>());
+        EventRecorder recorder = new EventRecorder(run, log, clock, _ -> {});
+        new ReportWatcher(cluster, recorder, clock).readOpen(_ -> true);
+        List<ReloadStatus> known = run.reports().all().stream().map(StepReports::status).toList();
+        List<ReloadStatus> now =
+                recorder.run().reports().all().stream().map(StepReports::status).toList();
+        return now.equals(known) ? List.of() : List.copyOf(log.events());
     }
 
     private record InMemory(List<ReloadEvent> events) implements Journal.RunLog {
