@@ -20,12 +20,12 @@ final class OutageCure {
         String otherwise =
                 outage.leaderless()
                         ? " If you can’t, stop the clients that write to that mount, and go back once a node is active."
-                        : " If you can’t, stop the clients that write to that mount, or go back first.";
+                        : " If you can’t, stop the clients that write to that mount, and go back.";
         return List.of(
                 new ManualStep(ManualStep.Kind.REMOVE_CAUSE, cause + otherwise),
                 new ManualStep(
                         ManualStep.Kind.RESTART_SERVER,
-                        "Start and unseal %s. A node that catches up may crash once more: start it again. It starts the version that was set when it stopped, so check again, and reload this run’s mounts there."
+                        "Start and unseal %s. While the cause remains, a node can crash at every start, also after you have gone back. It starts the version that was set when it stopped, so check again, and reload this run’s mounts there."
                                 .formatted(nodes)));
     }
 }

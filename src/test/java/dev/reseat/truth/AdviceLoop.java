@@ -29,6 +29,7 @@ import tools.jackson.databind.JsonNode;
 /// seed that person does what is asked outside Reseat. With an odd one the cause stays.
 final class AdviceLoop {
     private static final int STEPS = 3;
+    private static final int STARTS = 2;
     private static final List<String> REPAIRS = List.of("HEAL", "RETRY");
     private static final String RESTART = "RESTART_SERVER";
     private static final String ADDRESS = "CHANGE_ADDRESS";
@@ -155,7 +156,7 @@ final class AdviceLoop {
         return asked ? "act named" : "left broken";
     }
 
-    /// Removes the cause, starts the crashed nodes and reloads the rest. Whoever can't remove it goes back first, or else stops the client.
+    /// Removes the cause, starts the crashed nodes and reloads the rest. Whoever can't remove it stops the client and goes back.
     private Result cureOutage(Result advice, Client client) {
         Optional<JsonNode> back =
                 advice.json()
@@ -163,16 +164,23 @@ final class AdviceLoop {
                         .valueStream()
                         .filter(n -> n.path("kind").asString().equals("GO_BACK"))
                         .findFirst();
-        if (!mends && back.isPresent()) {
-            paste("GO_BACK", Status.arguments(back.get()));
-            restart();
-            return reloadWhatFailed();
-        }
         if (mends) {
             laboratory.restorePrograms(played.scenario());
         } else {
             client.close();
         }
+        if (!mends && back.isPresent()) {
+            paste("GO_BACK", Status.arguments(back.get()));
+            restart();
+            if (cluster.nodes().stream().anyMatch(ServerNode::crashed)) {
+                // The advice says that only this is sure to help.
+                taken.add("REMOVE_CAUSE");
+                laboratory.restorePrograms(played.scenario());
+                restart();
+            }
+            return reloadWhatFailed();
+        }
+
         restart();
         Optional<List<String>> rest = rest(advice);
         if (mends && rest.isPresent()) {
@@ -201,9 +209,9 @@ final class AdviceLoop {
                 .map(line -> Stream.of((line.strip() + " --yes").split(" ")).skip(1).toList());
     }
 
-    /// The advice says that a node may crash once more.
+    /// A node may crash again as it catches up.
     private void restart() {
-        for (int starts = 0; starts < 2; starts++) {
+        for (int starts = 0; starts < STARTS; starts++) {
             taken.add(RESTART);
             try {
                 cluster.restart();
