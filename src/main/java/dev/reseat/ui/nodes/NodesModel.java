@@ -89,8 +89,7 @@ public final class NodesModel {
                         .exportedAs("Last echo")
                         .field("last_echo")
                         .written(r -> r.node().lastEcho()),
-                Column.words("raft", "nodes.raft", 94, (NodeRow r) -> r.raft().text())
-                        .uncut()
+                Column.words("raft", "nodes.raft", 126, (NodeRow r) -> r.raft().text())
                         .ordered(r -> r.raft().behind(), Comparator.<Long>naturalOrder()),
                 Column.code("address", "nodes.address", 90, NodeRow::address)
                         .cells(TableCells.code(NodeRow::place))

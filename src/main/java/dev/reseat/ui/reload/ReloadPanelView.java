@@ -160,7 +160,8 @@ public final class ReloadPanelView extends VBox {
     /// Hides what was shown instead of removing it, because the toolkit would style all of it anew at the next selection.
     private void show(Node node) {
         if (!node.equals(shown)) {
-            if (holdsFocus()) {
+            boolean begins = node.equals(page) && model.stateProperty().get().underWay();
+            if (begins || holdsFocus()) {
                 // otherwise the focus would move to the first button in the window
                 requestFocus();
             }
