@@ -22,7 +22,9 @@ import dev.reseat.reload.Step;
 import dev.reseat.reload.Stop;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.NextStep.Kind;
+import dev.reseat.reload.advice.RunFailures;
 import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.answer.Answer;
@@ -326,5 +328,17 @@ class BadPluginTest {
         run(step(failed, Kind.GO_BACK));
 
         assertEquals(Kind.HEAL, next(failed).recommended().orElseThrow().kind());
+    }
+
+    @Test
+    void aStandbyThatHasBecomeActiveGetsNoWarningOfWrites() {
+        cluster.with(Program.MISSING, "bao-1");
+        ReloadRun failed = move();
+        RunFailures failures = new RunFailures(failed, Damage.of(failed));
+        assertTrue(failures.writeWarning(cluster.snapshot()).orElseThrow().contains("bao-1"));
+
+        cluster.lead("bao-1");
+
+        assertEquals(Optional.empty(), failures.writeWarning(cluster.snapshot()));
     }
 }

@@ -77,6 +77,12 @@ public record RunFailures(ReloadRun run, Damage damage) {
         return writeWarning(endangered());
     }
 
+    /// Returns that warning without a node that has become active since the run.
+    public Optional<String> writeWarning(ClusterSnapshot now) {
+        String active = now.active().map(Node::name).orElse("");
+        return writeWarning(endangered().stream().filter(node -> !node.equals(active)).toList());
+    }
+
     /// Returns that warning for these standbys. Empty if there is none.
     public static Optional<String> writeWarning(List<String> standbys) {
         return standbys.isEmpty()

@@ -386,7 +386,12 @@ final class RunCards {
 
     /// Names what is left set. Warns of writes to a mount that is down.
     private Card warnings() {
-        String writes = trouble.writeWarning().filter(_ -> now.known()).orElse("");
+        String writes =
+                now.cluster()
+                        .map(read -> trouble.writeWarning(read.snapshot()))
+                        .orElseGet(trouble::writeWarning)
+                        .filter(_ -> now.known())
+                        .orElse("");
         return focusableCard("run-warning")
                 .with(
                         new TextLine(TextLine.Mark.WARNING, writes),

@@ -17,6 +17,7 @@ import dev.reseat.reload.ReloadEvent.Cause;
 import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadEvent.Says;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.RunId;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.RunSeries;
@@ -24,6 +25,7 @@ import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.session.ManualStep;
 import dev.reseat.session.NextSteps;
+import dev.reseat.session.Recommendation;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.kit.card.TextLine;
@@ -644,5 +646,27 @@ public class RunCardsTest {
                 new NextStepCards(situation(view(), false, true, true), recorded).line(copy);
 
         assertEquals("Copy commands", line.actions().getFirst().text());
+    }
+
+    @Test
+    void anOvertakenRunLeadsToTheLaterOne() {
+        begin(three()).sent(0).done(0).down(0, 4).closed();
+        NextSteps later =
+                new NextSteps(
+                        new Recommendation.Later(new RunId("later")),
+                        List.of(),
+                        List.of(),
+                        List.of());
+
+        List<Action> actions =
+                cards(new RunSituation(view(), true, true, true, false, Optional.empty(), later))
+                        .stream()
+                        .filter(card -> card.id().equals("reload-next"))
+                        .flatMap(card -> card.lines().stream())
+                        .flatMap(line -> line.actions().stream())
+                        .toList();
+        actions.forEach(action -> action.run().run());
+
+        assertEquals(List.of("open later"), done);
     }
 }
