@@ -1,6 +1,5 @@
 package dev.reseat.history;
 
-import dev.reseat.reload.state.StepReports;
 import static dev.reseat.history.MarkdownText.address;
 import static dev.reseat.history.MarkdownText.words;
 import static dev.reseat.history.RunReports.why;
@@ -24,6 +23,7 @@ import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.EventText;
 import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.StepReports;
 import dev.reseat.reload.state.StepState;
 import dev.reseat.reload.verdict.Verdicts;
 import dev.reseat.text.Plurals;

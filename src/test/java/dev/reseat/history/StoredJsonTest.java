@@ -1,6 +1,5 @@
 package dev.reseat.history;
 
-import dev.reseat.vault.answer.ReloadStatus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -28,6 +27,7 @@ import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Token;
 import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.answer.ReloadStatus;
 import dev.reseat.vault.answer.TestResult;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;

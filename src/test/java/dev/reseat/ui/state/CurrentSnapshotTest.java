@@ -1,16 +1,16 @@
 package dev.reseat.ui.state;
 
-import dev.reseat.fakes.Example;
-import dev.reseat.vault.snapshot.Replication;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.Example;
 import dev.reseat.fakes.QueuedTasks;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Replication;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,8 @@
 package dev.reseat.ui.window;
 
+import static dev.reseat.ui.window.fixtures.SampleWindow.THREE;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.SampleCluster;
@@ -22,8 +25,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
-import static dev.reseat.ui.window.fixtures.SampleWindow.THREE;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /// A global reload on Vault Enterprise, whose nodes report.
 @Tag("pictures")
