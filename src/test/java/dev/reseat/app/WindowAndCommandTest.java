@@ -22,6 +22,7 @@ import dev.reseat.ui.reload.model.ReloadState;
 import dev.reseat.ui.table.Row;
 import dev.reseat.ui.table.TableData;
 import dev.reseat.ui.text.BadgeText;
+import dev.reseat.ui.text.LocalTimes;
 import dev.reseat.ui.text.MountBadge;
 import dev.reseat.vault.plugins.MountPath;
 import java.nio.file.Path;
@@ -250,7 +251,7 @@ class WindowAndCommandTest {
                                         m.path("path").asString(),
                                         m.path("running").asString(),
                                         WORDS.getOrDefault(m.path("state").asString(), ""),
-                                        m.path("why").asString()));
+                                        LocalTimes.in(m.path("why").asString())));
         Stream<String> plugins =
                 status.path("plugins")
                         .valueStream()
