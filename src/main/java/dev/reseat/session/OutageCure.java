@@ -19,13 +19,13 @@ final class OutageCure {
                         .formatted(nodes);
         String otherwise =
                 outage.leaderless()
-                        ? " If you can’t, stop the clients that write to that mount, and go back once a node is active."
-                        : " If you can’t, stop the clients that write to that mount, and go back.";
+                        ? " If you can’t, stop the clients that write to that mount: then the nodes may stay up, and you can go back."
+                        : "";
         return List.of(
                 new ManualStep(ManualStep.Kind.REMOVE_CAUSE, cause + otherwise),
                 new ManualStep(
                         ManualStep.Kind.RESTART_SERVER,
-                        "Start and unseal %s. While the cause remains, a node can crash at every start, also after you have gone back. It starts the version that was set when it stopped, so check again, and reload this run’s mounts there."
+                        "Start and unseal %s. While the cause remains, a node can crash at every start, also after you have gone back. Then check again, and reload this run’s mounts there."
                                 .formatted(nodes)));
     }
 }

@@ -96,8 +96,7 @@ final class AdviceLoop {
                 Truth after = settled.get();
                 harm(RESTART, now, unsaved, after, unsaved);
                 now = after;
-                // Without a way back, only the removal of the cause helps.
-                asked = !mends && !played.scenario().move() && now.crashed().isEmpty();
+                asked = false;
                 continue;
             }
             // An act that was done already is no excuse.
@@ -164,12 +163,14 @@ final class AdviceLoop {
                         .valueStream()
                         .filter(n -> n.path("kind").asString().equals("GO_BACK"))
                         .findFirst();
-        if (mends) {
+        // Without a way back, the advice names nothing but the cause.
+        boolean removes = mends || !played.scenario().move();
+        if (removes) {
             laboratory.restorePrograms(played.scenario());
         } else {
             client.close();
         }
-        if (!mends && back.isPresent()) {
+        if (!removes && back.isPresent()) {
             paste("GO_BACK", Status.arguments(back.get()));
             restart();
             if (cluster.nodes().stream().anyMatch(ServerNode::crashed)) {
@@ -183,13 +184,13 @@ final class AdviceLoop {
 
         restart();
         Optional<List<String>> rest = rest(advice);
-        if (mends && rest.isPresent()) {
+        if (removes && rest.isPresent()) {
             return paste("CONTINUE", rest.get());
         }
-        if (!mends && played.scenario().move()) {
+        if (!removes) {
             return type("GO_BACK", List.of("back", played.plan().id().value(), "--yes"));
         }
-        return mends ? reloadWhatFailed() : type("CHECK", Status.COMMAND);
+        return reloadWhatFailed();
     }
 
     private Result reloadWhatFailed() {
