@@ -17,6 +17,8 @@ import dev.reseat.screen.Hands;
 import dev.reseat.screen.OnScreen;
 import dev.reseat.screen.Shown;
 import dev.reseat.screen.XClient;
+import dev.reseat.session.Scope;
+import dev.reseat.ui.reload.model.PlanOptions;
 import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.plugins.MountPath;
 import java.nio.file.Path;
@@ -75,8 +77,15 @@ class CloseWindowTest {
 
     private void reload(String... mounts) {
         program.signIn(server.address(), practice.token());
-        Toolkit.run(() ->
-                program.model().selection().set(Stream.of(mounts).map(MountPath::auth).toList()));
+        Toolkit.run(() -> {
+            // one request for each mount
+            program.app
+                    .reload()
+                    .options()
+                    .scopeProperty()
+                    .set(PlanOptions.SCOPES.indexOf(Scope.GLOBAL));
+            program.model().selection().set(Stream.of(mounts).map(MountPath::auth).toList());
+        });
         press("#reload-review");
         press("#reload-confirm-send");
         Eyes.until("the request is out", () -> server.reloads() == 1);

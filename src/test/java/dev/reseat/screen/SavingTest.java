@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import javafx.scene.image.Image;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.AutoClose;
@@ -116,11 +115,7 @@ class SavingTest {
         hands.click(shown.node("#reload-review"));
         hands.click(shown.node("#reload-confirm-send"));
         Eyes.until("a run", () -> !shown.runs().started().isEmpty());
-        Toolkit.on(() -> {
-            shown.runs().sent(0).done(0);
-            IntStream.range(0, 5).forEach(n -> shown.runs().seen(0, n, SampleCluster.CORP_NEW));
-            return shown.runs().closed();
-        });
+        Toolkit.on(() -> shown.runs().verified().closed());
         hands.click(shown.node("#reload-report"));
         hands.click(shown.node("#reload-report-save"));
         Eyes.until("it is said", () -> said().startsWith("Saved as "));
