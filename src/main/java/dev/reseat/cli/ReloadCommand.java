@@ -208,7 +208,8 @@ final class ReloadCommand extends Subcommand {
             throw CommandFailure.usage("--type needs --plugin.");
         }
         if (follows && scope != null) {
-            throw CommandFailure.usage("--continue and --retry keep the scope of their run.");
+            throw CommandFailure.usage(
+                    "--continue and --retry take no --scope. They reach the nodes of their run.");
         }
         if (stepDown && (scope != null || pace != null || rehearse || nodes.size() > 1)) {
             throw CommandFailure.usage(

@@ -12,10 +12,12 @@ import dev.reseat.fakes.LivingCluster.Program;
 import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.fakes.Plans;
 import dev.reseat.history.SqliteJournal;
+import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.Step;
@@ -157,6 +159,29 @@ class BadPluginTest {
 
         assertTrue(back.plan().walksAllNodes());
         assertEquals("1 mount now runs v1.0.0 on 3 nodes.", sentence(back));
+    }
+
+    @Test
+    void noStepAfterAGlobalReloadRisksTheQuorum() {
+        cluster.lose(2);
+        ReloadRun global =
+                run(
+                        new ReloadChoice(
+                                ALL,
+                                ReloadScope.GLOBAL,
+                                Pace.CAREFUL,
+                                List.of(),
+                                Plans.NEW.version(),
+                                true,
+                                ReloadChoice.Pinning.KEEP));
+        assertTrue(global.plan().says(Check.Code.CLUSTER_MAY_STOP));
+
+        for (Kind kind : List.of(Kind.RETRY, Kind.CONTINUE, Kind.GO_BACK)) {
+            assertTrue(session().plan(step(global, kind)).walksAllNodes(), kind::name);
+        }
+        ReloadRun rest = follow(follow(global, Kind.RETRY), Kind.CONTINUE);
+        assertTrue(rest.plan().walksAllNodes());
+        assertEquals(new Recommendation.Nothing(), next(rest).best());
     }
 
     @Test

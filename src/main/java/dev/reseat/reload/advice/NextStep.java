@@ -583,10 +583,20 @@ public record NextStep(
                                 plan.choice().version(),
                                 plan.choice().byBatch(),
                                 plan.choice().pinning());
-                steps.add(
-                        plan.walksAllNodes() && running.complete() ? step.walking(running) : step);
+                steps.add(walks(plan, mounts, running) ? step.walking(running) : step);
             }
         });
+    }
+
+    /// Returns true if a step after this plan takes all nodes in turn. It does after a global one too, because advice must not risk
+    /// the quorum.
+    private static boolean walks(ReloadPlan plan, BitSet mounts, RunningNodes running) {
+        if (plan.walksAllNodes()) {
+            return running.complete();
+        }
+        return plan.everywhere()
+                && running.takeTurns()
+                && mounts.stream().anyMatch(m -> plan.mounts().get(m).external());
     }
 
     private static List<MountPath> paths(ReloadPlan plan, BitSet mounts) {
