@@ -6,15 +6,19 @@ import dev.reseat.cli.CommandUser.Result;
 import dev.reseat.real.fixtures.Policies;
 import dev.reseat.real.fixtures.Tokens;
 import dev.reseat.servers.LabPlugins;
+import dev.reseat.servers.LoadBalancer;
+import dev.reseat.servers.PluginFile;
 import dev.reseat.servers.Product;
 import dev.reseat.servers.RaftCluster;
 import dev.reseat.servers.RealPlugins;
 import dev.reseat.servers.RealServer;
 import dev.reseat.servers.ServerBinary;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,33 +31,34 @@ class ManualPoliciesRealTest {
     @Test
     @RealServer
     void onOpenBao() throws IOException {
-        eachBlockDoesItsTask(Product.OPENBAO);
+        try (RaftCluster cluster = RaftCluster.start("policies-bao")) {
+            eachBlockDoesItsTask(cluster, () -> cluster.active().address());
+        }
     }
 
     @Test
     @RealServer(Product.VAULT)
-    void onVault() throws IOException {
-        eachBlockDoesItsTask(Product.VAULT);
+    void onVaultBehindALoadBalancerThatAllNodesAnnounce() throws IOException {
+        try (RaftCluster cluster =
+                        RaftCluster.balanced(
+                                "policies-vault", ServerBinary.standard(Product.VAULT));
+                LoadBalancer balancer = LoadBalancer.announcedBy(cluster)) {
+            eachBlockDoesItsTask(cluster, balancer::address);
+        }
     }
 
-    private void eachBlockDoesItsTask(Product product) throws IOException {
-        try (RaftCluster cluster =
-                RaftCluster.start("policies-" + product, ServerBinary.standard(product), "")) {
-            prepare(cluster);
-            List<String> tasks = Policies.tasks();
-            for (String task : tasks) {
-                String token =
-                        Tokens.with(
-                                cluster.api(),
-                                "task-" + tasks.indexOf(task),
-                                Policies.of(tasks.getFirst(), task));
-                Tokens.awaitOnAllNodes(cluster);
-                cluster.settled();
-                perform(
-                        task,
-                        new CommandUser(folder).at(cluster.active().address(), token),
-                        cluster);
-            }
+    private void eachBlockDoesItsTask(RaftCluster cluster, Supplier<URI> entry) throws IOException {
+        prepare(cluster);
+        List<String> tasks = Policies.tasks();
+        for (String task : tasks) {
+            String token =
+                    Tokens.with(
+                            cluster.api(),
+                            "task-" + tasks.indexOf(task),
+                            Policies.of(tasks.getFirst(), task));
+            Tokens.awaitOnAllNodes(cluster);
+            cluster.settled();
+            perform(task, new CommandUser(folder).at(entry.get(), token), cluster);
         }
     }
 
@@ -79,13 +84,17 @@ class ManualPoliciesRealTest {
                 user.run("status --check").ends(0);
                 user.run("reload --mount billing/ --yes").ends(0);
             }
-            case "Read the nodes' logs" ->
-                    user.run("reload --mount billing/ --logs --yes").ends(0).says(": verified.");
+            case "Read the nodes' logs" -> {
+                // A log needs the node's own address.
+                user.environment.put("VAULT_ADDR", cluster.active().address().toString());
+                user.run("reload --mount billing/ --logs --yes").ends(0).says(": verified.");
+            }
             case "Rehearse a new version" -> {
                 cluster.setUp().tune("billing", "v1.1.0");
                 user.run("reload --mount billing/ --rehearse --yes").ends(0).says("Rehearsing");
             }
             case "Move to another version" -> {
+                register(user, cluster, LabPlugins.engineWithoutSharing("v1.0.0"));
                 moveAndGoBack(user, "lab-engine --to v1.0.0");
                 moveAndGoBack(user, "lab-database --to v1.1.0");
                 if (cluster.product() == Product.VAULT) {
@@ -109,6 +118,23 @@ class ManualPoliciesRealTest {
             }
             default -> throw new AssertionError("no command tries the policy " + task);
         }
+    }
+
+    private static void register(CommandUser user, RaftCluster cluster, PluginFile plugin) {
+        cluster.nodes().forEach(node -> plugin.installInto(node.pluginDirectory()));
+        String file = plugin.file().toString();
+        user.run(
+                        List.of(
+                                "register",
+                                file,
+                                "--type",
+                                plugin.type(),
+                                "--name",
+                                plugin.name(),
+                                "--version",
+                                plugin.version(),
+                                "--yes"))
+                .ends(0);
     }
 
     private static void moveAndGoBack(CommandUser user, String pluginAndVersion) {

@@ -23,9 +23,19 @@ public final class LoadBalancer implements AutoCloseable {
 
     /// @param source the loopback address from which the nodes see its requests come
     public LoadBalancer(RaftCluster cluster, String source) throws IOException {
+        this(cluster, source, 0);
+    }
+
+    /// Listens at the address that all nodes of a [RaftCluster#balanced] cluster announce.
+    public static LoadBalancer announcedBy(RaftCluster cluster) throws IOException {
+        String announced = cluster.api().get("sys/leader").body().path("leader_address").asString();
+        return new LoadBalancer(cluster, "127.0.0.1", URI.create(announced).getPort());
+    }
+
+    private LoadBalancer(RaftCluster cluster, String source, int port) throws IOException {
         this.nodes = cluster.nodes();
         this.source = InetAddress.ofLiteral(source);
-        this.door = new ServerSocket(0, BACKLOG, InetAddress.ofLiteral("127.0.0.1"));
+        this.door = new ServerSocket(port, BACKLOG, InetAddress.ofLiteral("127.0.0.1"));
         Thread.startVirtualThread(this::accept);
     }
 

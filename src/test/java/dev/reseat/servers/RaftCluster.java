@@ -47,6 +47,11 @@ public final class RaftCluster implements AutoCloseable {
         return start(name, binary, extra, Layout.DIRECT);
     }
 
+    /// Starts a cluster whose nodes all announce the address of one [LoadBalancer].
+    public static RaftCluster balanced(String name, ServerBinary binary) {
+        return start(name, binary, "", Layout.BALANCED);
+    }
+
     /// Starts a cluster whose nodes announce the addresses of relays, which can damage answers, and delay raft on its way
     /// to the last node.
     public static RaftCluster relayed(String name, ServerBinary binary) {
@@ -62,6 +67,7 @@ public final class RaftCluster implements AutoCloseable {
     enum Layout {
         DIRECT,
         RELAYED,
+        BALANCED,
         /// Pods with TLS that announce closed ports.
         PODS,
         /// Pods without TLS, behind relays, that announce closed ports.
@@ -102,8 +108,9 @@ public final class RaftCluster implements AutoCloseable {
     private static List<ServerNode> prepared(
             ServerFolder folder, ServerBinary binary, String extra, Layout layout, int size) {
         List<Integer> ports = LoopbackPorts.free(2 * size);
+        int shared = LoopbackPorts.one();
         return IntStream.range(0, size)
-                .mapToObj(i -> prepared(folder, binary, extra, layout, ports, i))
+                .mapToObj(i -> prepared(folder, binary, extra, layout, ports, shared, i))
                 .toList();
     }
 
@@ -113,6 +120,7 @@ public final class RaftCluster implements AutoCloseable {
             String extra,
             Layout layout,
             List<Integer> ports,
+            int balancerPort,
             int index) {
         String name = "node-" + (index + 1);
         String hostName = "vault-" + index;
@@ -122,6 +130,7 @@ public final class RaftCluster implements AutoCloseable {
                 URI.create(
                         switch (layout) {
                             case DIRECT, RELAYED -> "http://127.0.0.1:" + entry;
+                            case BALANCED -> "http://127.0.0.1:" + balancerPort;
                             case PODS -> "https://127.0.0.1:" + LoopbackPorts.one();
                             case RELAYED_PODS -> "http://127.0.0.1:" + LoopbackPorts.one();
                             case MACHINES ->
@@ -145,7 +154,8 @@ public final class RaftCluster implements AutoCloseable {
                         announced,
                         index == ports.size() / 2 - 1 ? raftPort : clusterPort,
                         listener + extra);
-        boolean here = layout == Layout.DIRECT || layout == Layout.RELAYED;
+        boolean here =
+                layout == Layout.DIRECT || layout == Layout.RELAYED || layout == Layout.BALANCED;
         if (!here) {
             // The charts leave this header off. The one with the raft ID stays, because the tests'
             // own requests need it.

@@ -186,11 +186,13 @@ public record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
     }
 
     /// Returns true if the listed nodes show that a planned one no longer answers at its address. The active node shares that
-    /// address with a standby that passes its requests on.
+    /// address with a standby that passes its requests on. Other nodes behind a load balancer aren't asked, and show nothing.
     private static boolean isLost(PlannedNode planned, List<Node> nodes) {
         List<Node> there = nodes.stream().filter(n -> n.asked().equals(planned.asked())).toList();
         return there.stream().anyMatch(planned::is)
-                ? there.stream().anyMatch(n -> n.failure().isPresent() || n.seal().closed())
+                ? there.stream()
+                        .filter(n -> planned.is(n) || !n.withheld())
+                        .anyMatch(n -> n.failure().isPresent() || n.seal().closed())
                 : !there.isEmpty() || nodes.stream().anyMatch(planned::is);
     }
 
