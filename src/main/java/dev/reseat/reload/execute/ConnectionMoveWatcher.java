@@ -86,7 +86,7 @@ record ConnectionMoveWatcher(Cluster cluster, EventRecorder recorder, RateLimit 
     }
 
     /// Records the result of a step that has ended. A connection that keeps its version has none.
-    void after(Step.MoveConnection step) {
+    void after(Step.MoveConnection step, Readback readback) {
         PlannedConnection moved = plan().connections().get(step.connection());
         ConnectionResult aim =
                 new ConnectionResult(
@@ -98,7 +98,8 @@ record ConnectionMoveWatcher(Cluster cluster, EventRecorder recorder, RateLimit 
         String node = plan().nodes().getFirst().name();
         Answer answer = recorder.run().answer(step.number()).orElse(null);
         if (answer instanceof Answer.Done) {
-            record(compared(aim, step.asked(), !moved.pinned().isEmpty()), node);
+            boolean pinned = !moved.pinned().isEmpty();
+            record(readback.until(() -> compared(aim, step.asked(), pinned), aim::equals), node);
         } else if (answer instanceof Answer.Failed f && !moved.pinned().isEmpty()) {
             // Don't read it: Vault would open it untested, and report it as running.
             record(aim.as(ConnectionWatcher.failure(f), f.words()), node);

@@ -39,7 +39,6 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class RunExecution {
     private static final System.Logger LOG = System.getLogger(RunExecution.class.getName());
 
-    private static final Duration BETWEEN_LISTINGS = Duration.ofMillis(250);
     private static final int NOBODY = -1;
     private static final String NOT_WRITTEN =
             "The reload history can’t be written, so nothing more is sent.";
@@ -265,7 +264,7 @@ public final class RunExecution {
         if (plan().choice().target() instanceof ReloadTarget.Connections) {
             // It reloads no mount, so one that is down is no result of this run.
             if (step instanceof Step.MoveConnection move) {
-                moves().after(move);
+                moves().after(move, readback());
             }
             return;
         }
@@ -293,18 +292,16 @@ public final class RunExecution {
     /// Reads what the catalog has now. The server can have stored another version than the request names, if the program reports
     /// its own. A standby may lag behind, so its answer counts only once it shows the change.
     private void list(Step step, ReloadTarget.CatalogEntry entry) {
-        Optional<String> listed = listedSum(step, entry);
-        if (plan().traits().othersRunPlugins() && plan().nodes().getFirst().unseen() != null) {
-            Optional<String> wanted = Optional.of(entry.removes() ? "" : entry.build().sha256());
-            Duration end = clock.elapsed().plus(WaitTimes.AFTER_TROUBLE);
-            while (watching && !listed.equals(wanted) && clock.elapsed().compareTo(end) < 0) {
-                clock.pause(BETWEEN_LISTINGS);
-                listed = listedSum(step, entry);
-            }
-            listed = listed.equals(wanted) ? listed : Optional.empty();
+        Optional<String> wanted = Optional.of(entry.removes() ? "" : entry.build().sha256());
+        Optional<String> listed = readback().until(() -> listedSum(step, entry), wanted::equals);
+        if (listed.equals(wanted) || !readback().mayLag()) {
+            listed.ifPresent(
+                    sha256 -> recorder.record((n, at) -> new ReloadEvent.Listed(n, at, sha256)));
         }
-        listed.ifPresent(
-                sha256 -> recorder.record((n, at) -> new ReloadEvent.Listed(n, at, sha256)));
+    }
+
+    private Readback readback() {
+        return new Readback(plan(), clock, () -> watching);
     }
 
     /// Returns the entry's sha256, or an empty text if the catalog has no such entry. Empty if that is unknown.

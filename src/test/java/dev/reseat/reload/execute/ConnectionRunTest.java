@@ -46,6 +46,7 @@ import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
+import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.TokenFacts;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.ArrayList;
@@ -148,6 +149,26 @@ class ConnectionRunTest {
             assertEquals(
                     ConnectionResults.of(run), ConnectionResults.of(stage.again(run, cluster)));
         }
+    }
+
+    @Test
+    void aMoveIsReadAgainWhileAStandbyBehindALoadBalancerLags() throws Exception {
+        List<Node> nodes = new ArrayList<>(Example.threeNodes());
+        nodes.set(0, nodes.getFirst().routed(Example.address("balancer"), Node.Way.BALANCED));
+        ClusterSnapshot unpinned =
+                snapshot(Example.BAO_2_7, OLD, "db-0/")
+                        .withCatalog(known(new Catalog(pinned(OLD).plugins(), List.of())))
+                        .withNodes(known(nodes));
+        ReloadPlan plan = move(unpinned);
+        ScriptedCluster cluster = cluster(plan, OLD).nodes(() -> known(nodes));
+        AtomicInteger since = new AtomicInteger();
+        cluster.connections((engine, name) -> {
+            boolean arrived = !cluster.sends().isEmpty() && since.incrementAndGet() > 2;
+            return new DatabaseConnection(
+                    engine, name, "store", (arrived ? NEW : OLD).version(), null);
+        });
+
+        assertEquals(List.of(State.CONNECTS), states(stage.run(cluster, plan)));
     }
 
     @Test
