@@ -176,9 +176,12 @@ public record ClusterSnapshot(
         return with(catalog, secrets, auths, nodes, token, rights, part, databases);
     }
 
-    /// Raft members that are missing from the nodes, if both could be read. See [Raft#unlisted(List)].
+    /// Raft members that the cluster's own list of nodes lacks. Empty unless both were read whole. See [Raft#unlisted(List)].
     public List<Raft.Server> unlisted() {
-        return raft.known().flatMap(r -> nodes.known().map(r::unlisted)).orElse(List.of());
+        if (nodes instanceof Part.Known<List<Node>>(var listed, _)) {
+            return raft.known().map(r -> r.unlisted(listed)).orElse(List.of());
+        }
+        return List.of();
     }
 
     /// Returns true if a node runs nothing: it is sealed, or the active node no longer hears from it.

@@ -3,8 +3,10 @@ package dev.reseat.ui.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.Example;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Node;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -37,5 +39,16 @@ class ClusterNoticesTest {
                         "bao-4 (bao-4.eu.example.com:8201) is a raft member but is missing from the cluster’s"
                                 + " node list."),
                 said(SampleCluster.fourNodes()));
+    }
+
+    @Test
+    void aListThatTheTokenMayNotReadLacksNoMember() {
+        ClusterSnapshot four = SampleCluster.fourNodes();
+        List<Node> active = four.active().stream().toList();
+
+        List<String> said = said(four.withNodes(Example.partial(active, "read")));
+
+        assertEquals(1, said.size(), said::toString);
+        assertTrue(said.getFirst().contains("the token lacks read"), said::toString);
     }
 }
