@@ -5,6 +5,7 @@ import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.EntrySource;
 import dev.reseat.vault.plugins.LaunchSettings;
@@ -51,6 +52,7 @@ public final class RehearsalLimits {
                                     uncopied.apply(c)
                                             .or(() -> cannotBegin(c, plan))
                                             .or(() -> replaced(c, catalog, plan.traits())))
+                    .or(() -> unlistedNodes(snapshot.nodes()))
                     .or(() -> failingFirstBuild(plan, now, _ -> List.of()))
                     .or(() -> limitedToken(plan, nodes, snapshot.token()))
                     .ifPresent(why -> found.note(Code.REHEARSAL_CANNOT_BEGIN, sentence(why)));
@@ -174,6 +176,17 @@ public final class RehearsalLimits {
                 ? Optional.of(
                         build.label() + " has no sha256, which a rehearsal needs to register it")
                 : Optional.empty();
+    }
+
+    /// Returns why the nodes on which a rehearsal would run are unknown, as a clause. Empty if their list is whole, or awaited.
+    public static Optional<String> unlistedNodes(Part<List<Node>> nodes) {
+        Optional<VaultFailure> why =
+                switch (nodes) {
+                    case Part.Partial<List<Node>> partial -> Optional.of(partial.why());
+                    case Part.Unreadable<List<Node>> unread -> Optional.of(unread.why());
+                    case Part.Known<List<Node>> _, Part.Awaited<List<Node>> _ -> Optional.empty();
+                };
+        return why.map(failure -> "the nodes can’t be listed (%s)".formatted(failure.brief()));
     }
 
     /// Returns why a rehearsal would start programs where Reseat can't see them, as a clause. Empty if it wouldn't.

@@ -74,15 +74,17 @@ public final class Rehearsal {
             ReloadPlan plan,
             Predicate<PluginChange> hasVariables,
             Consumer<RehearsalResult> publish) {
-        List<Node> listed = listed();
-        Optional<String> obstacle = RehearsalLimits.unreadableNodes(cluster.traits(), listed);
+        Part<List<Node>> read = cluster.readNodes();
+        List<Node> listed = whole(read);
+        Optional<String> obstacle =
+                RehearsalLimits.unlistedNodes(read)
+                        .or(() -> RehearsalLimits.unreadableNodes(cluster.traits(), listed));
         if (obstacle.isPresent()) {
             return result.leaving("Nothing was tried, because " + obstacle.get() + ".");
         }
         List<PlannedNode> nodes = nodes(listed);
         if (nodes.isEmpty()) {
-            return result.leaving(
-                    "Nothing was tried, because the cluster’s nodes can’t be listed.");
+            return result.leaving("Nothing was tried, because Reseat finds no active node.");
         }
         List<PluginChange> changes = PluginChange.of(plan);
         for (PluginChange change : changes) {
@@ -187,7 +189,7 @@ public final class Rehearsal {
                         .filter(m -> m.isOn(address, cluster))
                         .filter(m -> m.namespace().equals(cluster.namespace()))
                         .toList();
-        List<PlannedNode> nodes = left.isEmpty() ? List.of() : nodes(listed());
+        List<PlannedNode> nodes = left.isEmpty() ? List.of() : nodes(whole(cluster.readNodes()));
         if (!nodes.isEmpty()) {
             left.forEach(m ->
                     remove(
@@ -198,8 +200,8 @@ public final class Rehearsal {
     }
 
     /// Empty if the whole list can't be read.
-    private List<Node> listed() {
-        return cluster.readNodes() instanceof Part.Known<List<Node>> k ? k.value() : List.of();
+    private static List<Node> whole(Part<List<Node>> read) {
+        return read instanceof Part.Known<List<Node>> k ? k.value() : List.of();
     }
 
     /// The nodes that run plugins. A standby passes changes on to an active node that has no route.

@@ -13,11 +13,13 @@ import dev.reseat.fakes.MemoryJournal;
 import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.ScriptedCluster;
+import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.plan.CheckedPlans;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
 import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
@@ -40,6 +42,7 @@ import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginProgram;
 import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.TokenFacts;
 import dev.reseat.vault.traits.Product;
 import dev.reseat.vault.traits.ServerVersion;
@@ -99,6 +102,23 @@ class RehearsalTest {
 
     private static List<Outcome> outcomes(RehearsalResult result) {
         return result.trials().stream().map(RehearsalResult.Trial::outcome).toList();
+    }
+
+    @Test
+    void withoutTheListOfNodesBothPlanAndRehearsalNameThePermission() {
+        Part<List<Node>> denied = Example.partial(Example.threeNodes(), "read on sys/ha-status");
+        String why = "the nodes can’t be listed (the token lacks read on sys/ha-status)";
+        cluster.nodes(() -> denied);
+        ReloadPlan blind = Plans.of(CheckedPlans.tuned(BAO_2_7).withNodes(denied), plan.choice());
+
+        assertTrue(run().toString().contains(why), run()::toString);
+        assertEquals(List.of(), cluster.sends());
+        assertTrue(
+                blind.checks().stream()
+                        .anyMatch(c ->
+                                c.code() == Check.Code.REHEARSAL_CANNOT_BEGIN
+                                        && c.text().contains(why)),
+                blind.checks()::toString);
     }
 
     /// A server whose standbys run no plugins.
