@@ -109,7 +109,7 @@ class RehearsalTest {
         Part<List<Node>> denied = Example.partial(Example.threeNodes(), "read on sys/ha-status");
         String why = "the nodes can’t be listed (the token lacks read on sys/ha-status)";
         cluster.nodes(() -> denied);
-        ReloadPlan blind = Plans.of(CheckedPlans.tuned(BAO_2_7).withNodes(denied), plan.choice());
+        ReloadPlan blind = CheckedPlans.local(CheckedPlans.tuned(BAO_2_7).withNodes(denied));
 
         assertTrue(run().toString().contains(why), run()::toString);
         assertEquals(List.of(), cluster.sends());
