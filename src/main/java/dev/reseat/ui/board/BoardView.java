@@ -133,6 +133,7 @@ public final class BoardView extends VBox implements Page {
 
     @Override
     public void moveCursorTo(DetailsTarget item) {
+        surface.requestFocus();
         sought = Optional.of(item);
         seek();
         if (sought.isPresent()) {

@@ -197,11 +197,15 @@ class PanelChoiceTest {
         Toolkit.run(() -> {
             SampleWindow window = window(Screen.MOUNTS);
             window.model.mounts().table().data().filterProperty().set("corp");
+            settled(window).lookup("#mounts-filter").requestFocus();
             search(window, "kv/");
             TableView<?> table = (TableView<?>) settled(window).lookup("#mounts-table");
+            assertEquals(table, table.getScene().getFocusOwner());
             assertEquals("kv/", ((Row) table.getFocusModel().getFocusedItem()).target().name());
             window.go(Screen.BOARD).model.board().filterProperty().set("corp");
+            settled(window).lookup("#board-filter").requestFocus();
             search(window, "auth/kubernetes/");
+            assertEquals("board-surface", settled(window).getScene().getFocusOwner().getId());
             assertTrue(
                     settled(window)
                             .lookup("#board-surface")

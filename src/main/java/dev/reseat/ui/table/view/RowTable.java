@@ -145,8 +145,9 @@ public final class RowTable<R extends Row> extends TableView<R> {
         }
     }
 
-    /// Moves the cursor to the row of an item, as soon as the filters show it.
+    /// Takes the focus, and moves the cursor to the row of an item, as soon as the filters show it.
     void moveCursorTo(DetailsTarget item) {
+        requestFocus();
         sought = Optional.of(item);
         seek();
     }
