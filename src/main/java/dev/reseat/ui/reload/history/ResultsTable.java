@@ -39,7 +39,7 @@ public final class ResultsTable extends TableView<Integer> {
     private static final double CANARY = 76;
 
     /// Width of the word that marks the active node, in pixels.
-    private static final double ACTIVE = 40;
+    private static final double ACTIVE = 36;
 
     /// Leaves room for three nodes in a window of the usual size. Longer paths take two lines.
     private static final double PATHS = 296;
@@ -74,12 +74,13 @@ public final class ResultsTable extends TableView<Integer> {
                                 width(plan.mounts(), ResultsTable::before, 22, 74),
                                 TableCells.code(m -> before(plan.mounts().get(m)))));
         double name = width(plan.nodes(), node -> names.shorten(node.name()), 14, 98);
+        double active = width(plan.nodes(), node -> names.shorten(node.name()), 14 + ACTIVE, 98);
         for (int n = 0; n < plan.nodes().size(); n++) {
             int node = n;
             TableColumn<Integer, Integer> column =
                     TableCells.column(
                             "",
-                            plan.nodes().get(n).role() == NodeRole.ACTIVE ? name + ACTIVE : name,
+                            plan.nodes().get(n).role() == NodeRole.ACTIVE ? active : name,
                             () -> new BadgeCell(run, node));
             // Another node can become active, and the column is about that one then.
             column.textProperty()
