@@ -332,7 +332,11 @@ public final class NodeWatcher {
         }
         if (!asked()) {
             probeWhileBusy(watching);
-            awaitLastLines(logging);
+            // A failed reload lets the probe pass, and is logged next.
+            awaitLines(clock.elapsed(), FAILURE_LINE, logging, m -> cell(m).log().coreRestarted());
+        }
+        if (!asked() || ended.answer() instanceof Answer.Done) {
+            awaitCauses(logging);
         }
     }
 
@@ -386,13 +390,10 @@ public final class NodeWatcher {
         }
     }
 
-    /// Only its log tells that a reload failed at another node although the mount responds, and why one is down.
-    private void awaitLastLines(BooleanSupplier logging) {
-        Duration decided = clock.elapsed();
-        // A failed reload lets the probe pass, and is logged next.
-        awaitLines(decided, FAILURE_LINE, logging, m -> cell(m).log().coreRestarted());
+    /// Only its log tells why a mount is down at a node that has answered with no error.
+    private void awaitCauses(BooleanSupplier logging) {
         awaitLines(
-                decided,
+                clock.elapsed(),
                 LINE,
                 logging,
                 m -> !cell(m).state().bad() || !cell(m).log().cause().isEmpty());

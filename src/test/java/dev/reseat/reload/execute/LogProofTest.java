@@ -227,6 +227,30 @@ class LogProofTest {
         assertInstanceOf(CellState.Failed.class, run.cells().at(0, 2).state());
     }
 
+    @Test
+    void nodeByNodeTheCauseCountsIfItFollowsTheProbeOfAMountThatIsDown() throws Exception {
+        ReloadPlan plan = named(Plans.nodeByNode(BAO_2_7, 1));
+        ScriptedCluster cluster = stage.cluster(plan);
+        cluster.allowLogs(true);
+        Runnable lateLine =
+                () -> {
+                    stage.clock.pause(Duration.ofMillis(100));
+                    cluster.log("bao-1", of("docs_0", Kind.OTHER, Level.ERROR, "no hsm"));
+                };
+        cluster.probes((node, _, _) -> {
+            if (!node.equals("bao-1") || cluster.sends().size() < 2) {
+                return SERVES;
+            }
+            stage.clock.threads().execute(lateLine);
+            return DOWN;
+        });
+
+        ReloadRun run = stage.run(cluster, plan);
+
+        assertEquals(Word.PARTIAL, SimulatedRun.word(run));
+        assertEquals("no hsm", run.cells().at(0, 1).log().cause());
+    }
+
     /// Lets `bao-1` give these answers after the reload, without a log. The last one stays.
     private ReloadRun standbyAnswers(Probe... answers) throws Exception {
         ReloadPlan plan = named(SimulatedRun.global(1));
