@@ -194,11 +194,10 @@ final class RandomWalk {
     private BooleanSupplier clickMount() {
         Element mount = card("click", Element.OfMount.class::isInstance);
         Set<MountPath> before = window.selected();
+        BooleanSupplier details = details(mount.target().orElseThrow());
         BooleanSupplier expected =
                 window.page() == WalkedWindow.Page.DETAILS
-                        ? () ->
-                                window.showsDetails(mount.target().orElseThrow())
-                                        && window.selected().equals(before)
+                        ? () -> details.getAsBoolean() && window.selected().equals(before)
                         : toggled(mount.paths());
         board().click(mount);
         return expected;
@@ -233,7 +232,17 @@ final class RandomWalk {
         } else {
             board().clickInfo(card);
         }
-        return () -> window.showsDetails(card.target().orElseThrow());
+        return details(card.target().orElseThrow());
+    }
+
+    /// A run that ends meanwhile shows its verdict in place of the details.
+    private BooleanSupplier details(DetailsTarget item) {
+        boolean running = window.state().underWay();
+        return () ->
+                window.showsDetails(item)
+                        || (running
+                                && !window.state().underWay()
+                                && window.page() == WalkedWindow.Page.RUN);
     }
 
     private BooleanSupplier clickRow() {
@@ -246,7 +255,7 @@ final class RandomWalk {
                         && !window.runStays();
         Clicks.click(row);
         return free || before == WalkedWindow.Page.DETAILS
-                ? () -> window.showsDetails(item)
+                ? details(item)
                 : () -> window.page() == before;
     }
 
