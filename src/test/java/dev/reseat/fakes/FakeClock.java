@@ -16,9 +16,12 @@ import org.jspecify.annotations.Nullable;
 public final class FakeClock implements RunClock {
     private final Map<Thread, Task> tasks = new HashMap<>();
     private final List<Instant> waiting = new ArrayList<>();
+    private final List<Alarm> alarms = new ArrayList<>();
     private Instant now = Example.START;
     private Duration set = Duration.ZERO;
     private int held;
+
+    private record Alarm(Instant at, Runnable action) {}
 
     private static final class Task {
         private final @Nullable Task parent;
@@ -91,6 +94,11 @@ public final class FakeClock implements RunClock {
         passIfAllWait();
     }
 
+    /// Runs an action once that much time has passed, before any task wakes up.
+    public synchronized void after(Duration time, Runnable action) {
+        alarms.add(new Alarm(now.plus(time), action));
+    }
+
     /// Stops time until [#release()], because something waits for the test.
     public synchronized void hold() {
         held++;
@@ -116,6 +124,9 @@ public final class FakeClock implements RunClock {
 
     private void passTo(Instant then) {
         now = then;
+        List<Alarm> due = alarms.stream().filter(alarm -> !alarm.at().isAfter(then)).toList();
+        alarms.removeAll(due);
+        due.forEach(alarm -> alarm.action().run());
         Iterator<Instant> each = waiting.iterator();
         while (each.hasNext()) {
             if (!each.next().isAfter(now)) {

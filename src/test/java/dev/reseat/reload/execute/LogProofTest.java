@@ -232,16 +232,12 @@ class LogProofTest {
         ReloadPlan plan = named(Plans.nodeByNode(BAO_2_7, 1));
         ScriptedCluster cluster = stage.cluster(plan);
         cluster.allowLogs(true);
-        Runnable lateLine =
-                () -> {
-                    stage.clock.pause(Duration.ofMillis(100));
-                    cluster.log("bao-1", of("docs_0", Kind.OTHER, Level.ERROR, "no hsm"));
-                };
+        LogLine cause = of("docs_0", Kind.OTHER, Level.ERROR, "no hsm");
         cluster.probes((node, _, _) -> {
             if (!node.equals("bao-1") || cluster.sends().size() < 2) {
                 return SERVES;
             }
-            stage.clock.threads().execute(lateLine);
+            stage.clock.after(Duration.ofMillis(100), () -> cluster.log("bao-1", cause));
             return DOWN;
         });
 
