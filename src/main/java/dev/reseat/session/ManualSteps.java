@@ -6,6 +6,7 @@ import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Reporting;
+import dev.reseat.reload.Stop;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.RunFailures;
 import dev.reseat.reload.shell.PodCommands;
@@ -28,6 +29,7 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.MissedSettings;
 import dev.reseat.vault.snapshot.NextStart;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Says what the user has to do outside Reseat after a run. Pure.
 final class ManualSteps {
@@ -68,6 +71,19 @@ final class ManualSteps {
                         .formatted(
                                 Plurals.some(mounts.stream().map(MountPath::value).toList()),
                                 others.cure()));
+    }
+
+    /// Names the standbys that stopped the run with another version set, and still have it. No reload can be sent to them.
+    Optional<ManualStep> missedSetting() {
+        if (run.stopped().filter(stop -> stop.code() == Stop.Code.MOUNTS_CHANGED).isEmpty()) {
+            return Optional.empty();
+        }
+        Set<MountLocation> mounts =
+                plan.mounts().stream().map(plan::locate).collect(Collectors.toSet());
+        return Optional.of(MissedSettings.standbys(now.snapshot(), mounts))
+                .filter(standbys -> !standbys.isEmpty())
+                .map(standbys ->
+                        new ManualStep(Kind.RESTART_SERVER, MissedSettings.cure(standbys)));
     }
 
     /// Names what helps while reports are missing.

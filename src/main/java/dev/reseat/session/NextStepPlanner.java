@@ -155,6 +155,7 @@ final class NextStepPlanner {
                 instead.add(manualSteps.before(connections.down()));
             }
             instead.addAll(elsewhere);
+            manualSteps.missedSetting().ifPresent(instead::add);
             if (run.reports().unconfirmed()) {
                 instead.add(ManualSteps.missingReports());
             }
@@ -350,8 +351,9 @@ final class NextStepPlanner {
     }
 
     private List<ManualStep> before(FollowUp step, ReloadPlan plan) {
+        Optional<ManualStep> restart = manualSteps.missedSetting();
         return switch (step.kind()) {
-            case CONTINUE -> List.of();
+            case CONTINUE -> restart.stream().toList();
             case GO_BACK ->
                     plan.checks().stream()
                             .filter(c -> c.code() == Check.Code.WAY_BACK_UNCHECKED && c.risk())
@@ -362,7 +364,7 @@ final class NextStepPlanner {
                             .filter(c -> c.code() == Check.Code.SUCCESSOR_NEEDS_FILES)
                             .map(NextStepPlanner::checkFiles)
                             .toList();
-            case HEAL, RETRY -> beforeRepair(step, plan);
+            case HEAL, RETRY -> restart.map(List::of).orElseGet(() -> beforeRepair(step, plan));
         };
     }
 

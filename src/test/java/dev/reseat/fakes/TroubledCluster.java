@@ -43,6 +43,8 @@ public final class TroubledCluster {
                 mount.plugin(),
                 old || running == null ? SampleCluster.ACME_OLD : running,
                 down ? NO_BACKEND : "",
-                false);
+                false,
+                "",
+                mount.configuredVersion());
     }
 }

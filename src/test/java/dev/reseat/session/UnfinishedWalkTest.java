@@ -7,17 +7,23 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
+import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.Stop;
+import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.Node;
 import java.nio.file.Path;
 import java.util.List;
@@ -91,6 +97,51 @@ class UnfinishedWalkTest {
         assertEquals(
                 List.of("bao-2"),
                 rig.recorded().open().stream().map(f -> f.node().name()).toList());
+    }
+
+    /// Lets every node but `bao-1` know that the mounts are set to the new version.
+    private void setOnStandby(PluginBuild build) {
+        NodeAddress standby = Example.threeNodes().get(1).asked();
+        rig.rows(r ->
+                new ExternalMounts.Row(
+                        r.node(),
+                        r.mount(),
+                        r.plugin(),
+                        r.running(),
+                        "",
+                        false,
+                        "",
+                        (r.node().equals(standby) ? build : NEW).version()));
+    }
+
+    private List<ManualStep> beforeTheNextStep(ReloadRun run) {
+        Assessment now = rig.session().read();
+        return Plans.after(RunSeries.of(run), now.snapshot()).recommended().orElseThrow().before();
+    }
+
+    @Test
+    void aStandbyThatHasMissedTheVersionIsRestartedFirstAndOnlyOnce() throws JournalException {
+        Stop stop = new Stop(Stop.Code.MOUNTS_CHANGED, "Not sent.");
+        ReloadRun run =
+                rig.record(
+                        walk("payroll/"),
+                        r ->
+                                r.sent(0)
+                                        .done(0)
+                                        .seen(0, 0, NEW)
+                                        .then(n -> stop.event(n, rig.clock.now()))
+                                        .closed());
+
+        setOnStandby(OLD);
+        assertEquals(
+                List.of(
+                        new ManualStep(
+                                ManualStep.Kind.RESTART_SERVER,
+                                "bao-1 has missed a change of version, so restart and unseal it first.")),
+                beforeTheNextStep(run));
+
+        setOnStandby(NEW);
+        assertEquals(List.of(), beforeTheNextStep(run));
     }
 
     @Test

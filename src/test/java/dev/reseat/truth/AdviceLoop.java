@@ -104,7 +104,7 @@ final class AdviceLoop {
             if (step == 0 && kind.equals("CONTINUE") && lostAnswer(run)) {
                 problems.add("CONTINUE is recommended after a lost answer, before any retry");
             }
-            if (inVain && REPAIRS.contains(kind)) {
+            if (inVain && REPAIRS.contains(kind) && !acts.contains(RESTART)) {
                 problems.add(kind + " is recommended after a repair that has failed");
             }
             if (kind.equals("CHECK") || step == STEPS) {

@@ -36,6 +36,7 @@ final class DriftCheck {
     private final Executor threads;
     private final Map<Integer, HangBudget> hangBudgets;
     private final Queue<String> differences = new ConcurrentLinkedQueue<>();
+    private final Queue<String> settings = new ConcurrentLinkedQueue<>();
     private final Queue<String> unread = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean looked = new AtomicBoolean();
 
@@ -72,12 +73,20 @@ final class DriftCheck {
                     unread.addAll(found.unread());
                     if (node == asked) {
                         differences.addAll(found.differences());
+                        settings.addAll(found.settings());
                         looked.set(true);
                     }
                 }));
         pins(step);
         if (!differences.isEmpty()) {
             return Optional.of(changed(some(differences)));
+        }
+        if (!settings.isEmpty()) {
+            return Optional.of(
+                    new Stop(
+                            Stop.Code.MOUNTS_CHANGED,
+                            "Not sent, because the plan expects another version: %s. Somebody has just changed that, or the standby has missed a change."
+                                    .formatted(some(settings))));
         }
         if (!unread.isEmpty()) {
             return Stop.checkFailed(

@@ -3,6 +3,7 @@ package dev.reseat.reload.execute;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.ExpectedBuild;
 import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadPlan;
@@ -85,8 +86,9 @@ public final class NodeWatcher {
     /// The result of the check before a step, as clauses for the user.
     ///
     /// @param differences what has changed since the plan was made
+    /// @param settings the other versions that are set on a standby, which may only have missed a change
     /// @param unread what could not be read although the token has the right
-    record Before(List<String> differences, List<String> unread) {}
+    record Before(List<String> differences, List<String> settings, List<String> unread) {}
 
     /// Reads and probes every mount of the step, before it is sent. A standby learns of a change a moment after the active
     /// node, so a difference counts only if it is still there after [#WaitTimes.FOR_STANDBYS].
@@ -94,6 +96,7 @@ public final class NodeWatcher {
     /// @param waiting for all steps at this node
     Before before(HangBudget waiting) {
         List<String> differences = new ArrayList<>();
+        List<String> settings = new ArrayList<>();
         List<String> unread = new ArrayList<>();
         Duration begun = clock.elapsed();
         for (int mount : step.checked()) {
@@ -102,7 +105,12 @@ public final class NodeWatcher {
                 clock.pause(SHORTEST);
                 seen = reader.read(mount);
             }
-            difference(mount, seen).ifPresent(differences::add);
+            Optional<String> setting = otherSettingOfStandby(mount, seen);
+            if (setting.isPresent()) {
+                settings.add(setting.get());
+            } else {
+                difference(mount, seen).ifPresent(differences::add);
+            }
             unread(seen).ifPresent(why -> unread.add(planned(mount).path() + ": " + why));
         }
         parallel.each(
@@ -111,7 +119,7 @@ public final class NodeWatcher {
                     reader.probe(mount, waiting);
                     reader.test(mount);
                 });
-        return new Before(differences, unread);
+        return new Before(differences, settings, unread);
     }
 
     /// Time for which a reading is repeated. A standby that restarts its core forwards requests meanwhile.
@@ -190,6 +198,20 @@ public final class NodeWatcher {
                     default -> null;
                 };
         return change == null ? Optional.empty() : Optional.of(m.path() + change);
+    }
+
+    private Optional<String> otherSettingOfStandby(int mount, MountReading seen) {
+        ReloadPlan plan = recorder.run().plan();
+        PlannedNode here = plan.nodes().get(node);
+        PlannedMount m = planned(mount);
+        return here.role() == NodeRole.STANDBY
+                        && seen instanceof MountReading.Own own
+                        && !m.isNot(own)
+                        && !own.configuredVersion().equals(plan.versionAt(step, m))
+                ? Optional.of(
+                        "%s is set to %s on %s"
+                                .formatted(m.path(), named(own.configuredVersion()), here.name()))
+                : Optional.empty();
     }
 
     /// Reads and probes each external mount again, for example after its node restarted.

@@ -102,7 +102,7 @@ record Conclusion(Evidence e) {
     private String inOrder() {
         List<Node> behind = e.behind();
         if (!behind.isEmpty()) {
-            boolean restart = !e.traits().standbyLearnsTune() && e.unaware().containsAll(behind);
+            boolean restart = e.unaware().containsAll(behind);
             return "A %s at %s would bring %s to %s."
                     .formatted(
                             restart ? "restart" : "reload",

@@ -187,7 +187,8 @@ final class NodeStates {
                 others.stream().collect(groupingBy(Row::running, LinkedHashMap::new, toList()));
         boolean sameVersion =
                 builds.keySet().stream().allMatch(b -> b.version().equals(here.version()));
-        return "%s, the active node %s. %s brings it up to date."
+        List<Row> unaware = where(others, r -> !r.setTo().equals(mount.configuredVersion()));
+        return "%s, the active node %s. %s brings it up to date.%s"
                 .formatted(
                         builds.entrySet().stream()
                                 .map(e -> clause(e.getValue(), e.getKey(), here))
@@ -195,7 +196,10 @@ final class NodeStates {
                         here.label(),
                         sameVersion || traits.standbyLearnsTune()
                                 ? "A reload there"
-                                : "Only a restart of " + NodeReports.joined(names(others)));
+                                : "Only a restart of " + NodeReports.joined(names(others)),
+                        traits.standbyLearnsTune() && !unaware.isEmpty()
+                                ? " " + MissedSettings.cure(names(unaware))
+                                : "");
     }
 
     private String clause(List<Row> at, PluginBuild there, PluginBuild here) {

@@ -102,6 +102,24 @@ class RunnerGateTest {
                         c -> c.reads((_, _, _) -> own(NEW))));
     }
 
+    @Test
+    void aStandbyWithAnotherVersionSetIsNamedAndGetsNoRequest() throws Exception {
+        ReloadPlan plan = Plans.nodeByNode(Example.BAO_2_7, 1);
+        ScriptedCluster cluster =
+                stage.cluster(plan)
+                        .reads((node, _, since) ->
+                                node.equals("bao-1")
+                                        ? new MountReading.Own(OLD, OLD.version(), "")
+                                        : own(since == null ? OLD : NEW));
+
+        ReloadRun run = stage.run(cluster, plan);
+
+        assertEquals(1, cluster.sends().size());
+        String why = run.stopped().orElseThrow().why();
+        assertTrue(why.contains("docs-0/ is set to v1.0.0 on bao-1"), why);
+        assertTrue(why.contains("the standby has missed a change"), why);
+    }
+
     /// Changes the cluster so that nothing may be sent.
     interface Closing {
         ScriptedCluster of(ScriptedCluster cluster);

@@ -27,7 +27,13 @@ class NodeStatesTest {
     private static final PluginBuild NEW = build("v2.0.0");
 
     private static Row at(int node, PluginBuild running, String down) {
-        return Example.running("bao-" + node, "", "docs/", running).withDown(down);
+        return at(node, running, down, NEW);
+    }
+
+    private static Row at(int node, PluginBuild running, String down, PluginBuild set) {
+        Row row = Example.running("bao-" + node, "", "docs/", running);
+        return new Row(
+                row.node(), row.mount(), row.plugin(), running, down, false, "", set.version());
     }
 
     /// A mount that the active node runs as `inTable`, and which the nodes reported like this.
@@ -80,6 +86,16 @@ class NodeStatesTest {
                 "bao-1 runs v1.0.0, the active node v2.0.0. A reload there brings it up to date.",
                 differs.why());
         assertTrue(docs.needsReload());
+    }
+
+    @Test
+    void aStandbyThatHasMissedTheSettingIsRestartedBeforeItsReload() {
+        Assessed docs = docs(BAO_2_7, NEW, at(0, NEW, ""), at(1, OLD, "", OLD), at(2, OLD, ""));
+
+        assertEquals(
+                "bao-1 and bao-2 run v1.0.0, the active node v2.0.0. A reload there brings it up to date."
+                        + " bao-1 has missed a change of version, so restart and unseal it first.",
+                assertInstanceOf(MountState.Differs.class, docs.state()).why());
     }
 
     @Test

@@ -1,0 +1,46 @@
+package dev.reseat.vault.snapshot;
+
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.snapshot.ExternalMounts.Row;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Finds standbys on which a mount is set to another version than on the active node. Pure.
+///
+/// A standby that catches up while it starts can miss such a change, although its raft index is current. Each reload there
+/// starts the earlier version, until the node restarts (observed with OpenBao 2.7.2).
+public final class MissedSettings {
+    private MissedSettings() {}
+
+    /// Returns the names of the standbys that have missed a change to one of these mounts.
+    public static List<String> standbys(ClusterSnapshot snapshot, Set<MountLocation> mounts) {
+        List<Node> nodes = snapshot.nodes().known().orElse(List.of());
+        List<Row> rows =
+                snapshot.external().rows().stream()
+                        .filter(r -> mounts.contains(r.mount()))
+                        .toList();
+        Map<MountLocation, String> set = new HashMap<>();
+        nodes.stream()
+                .filter(Node::active)
+                .flatMap(active -> rows.stream().filter(r -> r.node().equals(active.asked())))
+                .forEach(r -> set.put(r.mount(), r.setTo()));
+        List<Row> other =
+                rows.stream()
+                        .filter(r -> !set.getOrDefault(r.mount(), r.setTo()).equals(r.setTo()))
+                        .toList();
+        return nodes.stream()
+                .filter(n -> other.stream().anyMatch(r -> r.node().equals(n.asked())))
+                .map(Node::name)
+                .toList();
+    }
+
+    /// Says what helps, in a sentence.
+    public static String cure(List<String> standbys) {
+        return (standbys.size() == 1
+                        ? "%s has missed a change of version, so restart and unseal it first."
+                        : "%s have missed a change of version, so restart and unseal them first, one at a time.")
+                .formatted(NodeReports.joined(standbys));
+    }
+}
