@@ -137,7 +137,7 @@ class UnfinishedWalkTest {
                 List.of(
                         new ManualStep(
                                 ManualStep.Kind.RESTART_SERVER,
-                                "bao-1 has missed a change of version, so restart and unseal it first.")),
+                                "bao-1 has missed a change of version, so restart and unseal it first, while all other nodes run.")),
                 beforeTheNextStep(run));
 
         setOnStandby(NEW);

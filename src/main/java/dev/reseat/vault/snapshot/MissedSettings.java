@@ -39,8 +39,8 @@ public final class MissedSettings {
     /// Says what helps, in a sentence.
     public static String cure(List<String> standbys) {
         return (standbys.size() == 1
-                        ? "%s has missed a change of version, so restart and unseal it first."
-                        : "%s have missed a change of version, so restart and unseal them first, one at a time.")
+                        ? "%s has missed a change of version, so restart and unseal it first, while all other nodes run."
+                        : "%s have missed a change of version, so restart and unseal each of them first, while all other nodes run.")
                 .formatted(NodeReports.joined(standbys));
     }
 }
