@@ -64,15 +64,8 @@ class LogsRealTest extends ReadingLogs {
 
             new Findings(run).is(Verdict.Word.PARTIAL);
             assertEquals(1, run.cells().counts().failed(), run.verdict()::toString);
-            // OpenBao sometimes ends the log before the line with the cause.
-            boolean ended =
-                    run.logs().events().stream()
-                            .anyMatch(e ->
-                                    e instanceof ReloadEvent.Logged line
-                                            && line.says() == ReloadEvent.Says.CORE_RESTART
-                                            && line.text().isEmpty());
             String beside = run.verdict().orElseThrow().beside();
-            assertTrue(ended || beside.contains("no migration"), beside);
+            assertTrue(endedBeforeTheCause(run) || beside.contains("no migration"), beside);
             assertFalse(new ServerSetUp(cluster.api(standby)).info("canary").initialised());
             assertEquals("v1.0.0", cluster.setUp().info("spared").version());
         } finally {
@@ -81,6 +74,15 @@ class LogsRealTest extends ReadingLogs {
             cluster.api().delete("sys/mounts/spared").ok();
             cluster.revive();
         }
+    }
+
+    /// A standby that restarts its core sometimes ends its log before the line with the cause.
+    private static boolean endedBeforeTheCause(ReloadRun run) {
+        return run.logs().events().stream()
+                .anyMatch(e ->
+                        e instanceof ReloadEvent.Logged line
+                                && line.says() == ReloadEvent.Says.CORE_RESTART
+                                && line.text().isEmpty());
     }
 
     @Test
@@ -96,8 +98,10 @@ class LogsRealTest extends ReadingLogs {
 
             new Findings(run).is(Verdict.Word.PARTIAL);
             String words = Damage.of(run).places().getFirst().words();
-            assertTrue(words.endsWith(" logged: config: unknown key region"), words);
-            assertTrue(run.verdict().orElseThrow().beside().contains("unknown key region"));
+            boolean quoted =
+                    words.endsWith(" logged: config: unknown key region")
+                            && run.verdict().orElseThrow().beside().contains("unknown key region");
+            assertTrue(quoted || endedBeforeTheCause(run), () -> words + run.logs().events());
         } finally {
             ALONE.unsteer(standby.pluginDirectory());
             cluster.api().delete("sys/mounts/regional").ok();
