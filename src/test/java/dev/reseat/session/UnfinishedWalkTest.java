@@ -137,7 +137,7 @@ class UnfinishedWalkTest {
                 List.of(
                         new ManualStep(
                                 ManualStep.Kind.RESTART_SERVER,
-                                "bao-1 has missed a change of version, so restart and unseal it first, while all other nodes run.")),
+                                "bao-1 lacks a change of version. If that stays so, restart and unseal it first, while all other nodes run.")),
                 beforeTheNextStep(run));
 
         setOnStandby(NEW);

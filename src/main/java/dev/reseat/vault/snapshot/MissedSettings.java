@@ -9,8 +9,8 @@ import java.util.Set;
 
 /// Finds standbys on which a mount is set to another version than on the active node. Pure.
 ///
-/// A standby that catches up while it starts can miss such a change, although its raft index is current. Each reload there
-/// starts the earlier version, until the node restarts (observed with OpenBao 2.7.2).
+/// A standby that catches up while it starts can miss such a change, although its raft index is current. It keeps the earlier
+/// version until it restarts (observed with OpenBao 2.7.2). One that only lags looks the same.
 public final class MissedSettings {
     private MissedSettings() {}
 
@@ -39,8 +39,8 @@ public final class MissedSettings {
     /// Says what helps, in a sentence.
     public static String cure(List<String> standbys) {
         return (standbys.size() == 1
-                        ? "%s has missed a change of version, so restart and unseal it first, while all other nodes run."
-                        : "%s have missed a change of version, so restart and unseal each of them first, while all other nodes run.")
+                        ? "%s lacks a change of version. If that stays so, restart and unseal it first, while all other nodes run."
+                        : "%s lack a change of version. If that stays so, restart and unseal each of them first, while all other nodes run.")
                 .formatted(NodeReports.joined(standbys));
     }
 }

@@ -94,7 +94,7 @@ class NodeStatesTest {
 
         assertEquals(
                 "bao-1 and bao-2 run v1.0.0, the active node v2.0.0. A reload there brings it up to date."
-                        + " bao-1 has missed a change of version, so restart and unseal it first, while all other nodes run.",
+                        + " bao-1 lacks a change of version. If that stays so, restart and unseal it first, while all other nodes run.",
                 assertInstanceOf(MountState.Differs.class, docs.state()).why());
     }
 
