@@ -13,6 +13,7 @@ import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.PlannedRequest;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.ReloadStatus;
+import dev.reseat.vault.answer.ReloadStatus.Report;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Mount;
@@ -25,6 +26,7 @@ import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.snapshot.Replication;
 import dev.reseat.vault.snapshot.TokenFacts;
 import dev.reseat.vault.traits.ServerTraits;
 import java.time.Duration;
@@ -78,6 +80,8 @@ public final class LivingCluster extends PartialCluster {
     private String active = "bao-0";
     private boolean tokenEnded;
     private boolean listsEachNode;
+    private boolean reporting;
+    private List<Report> reports = List.of();
     private int silentProbes;
 
     public LivingCluster(ServerTraits traits, int mounts, FakeClock clock) {
@@ -119,6 +123,12 @@ public final class LivingCluster extends PartialCluster {
     /// Adds what each node runs to the snapshots.
     public synchronized LivingCluster listingEachNode() {
         listsEachNode = true;
+        return this;
+    }
+
+    /// Lets every node report on the last global reload, as those of Vault Enterprise do.
+    public synchronized LivingCluster reporting() {
+        reporting = true;
         return this;
     }
 
@@ -197,6 +207,9 @@ public final class LivingCluster extends PartialCluster {
                         .toList();
         ClusterSnapshot read =
                 Example.snapshot(traits, mounts, Plans.ROWS).withNodes(Example.known(nodes()));
+        if (reporting) {
+            read = read.withReplication(Example.known(new Replication(List.of(), List.of())));
+        }
         return listsEachNode ? read.withExternal(new Part.Known<>(rows(), clock.now())) : read;
     }
 
@@ -293,6 +306,8 @@ public final class LivingCluster extends PartialCluster {
             return answer;
         }
         answer = RecordedCalls.DONE;
+        boolean global = request.body().contains("global");
+        Map<String, String> errors = new HashMap<>();
         for (String mount : mounts) {
             if (tune) {
                 set.put(mount, request.body().replaceAll(".*\"(v[\\d.]+)\".*", "$1"));
@@ -300,12 +315,18 @@ public final class LivingCluster extends PartialCluster {
             }
             for (Node n : nodes()) {
                 boolean asked = n.asked().equals(node);
-                if ((asked || request.body().contains("global"))
-                        && !start(n.name(), mount, true)
-                        && asked) {
-                    answer = RecordedCalls.failed(mount);
+                if ((asked || global) && !start(n.name(), mount, true)) {
+                    errors.put(n.name(), "the plugin of " + mount + " doesn't start");
+                    answer = asked ? RecordedCalls.failed(mount) : answer;
                 }
             }
+        }
+        if (reporting && global) {
+            reports =
+                    nodes().stream()
+                            .map(n ->
+                                    new Report("id-" + n.name(), errors.getOrDefault(n.name(), "")))
+                            .toList();
         }
         afterRequest.getOrDefault(requests.size(), () -> {}).run();
         if (redirected.contains(requests.size())) {
@@ -378,8 +399,8 @@ public final class LivingCluster extends PartialCluster {
     }
 
     @Override
-    public Part<ReloadStatus> readStatus(String reloadId) {
-        return Example.known(new ReloadStatus(List.of()));
+    public synchronized Part<ReloadStatus> readStatus(String reloadId) {
+        return Example.known(new ReloadStatus(reports));
     }
 
     @Override

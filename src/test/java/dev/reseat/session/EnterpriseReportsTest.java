@@ -356,6 +356,16 @@ class EnterpriseReportsTest {
     }
 
     @Test
+    void aLateErrorIsRememberedAlsoIfTheMissingReportWasAccepted() throws Exception {
+        ReloadRun run = run(accepted(rig.plan("billing/")), FIRST, SECOND);
+        assertEquals(List.of(), rig.standing());
+
+        checked(run, FAILS);
+
+        assertEquals(STANDS, rig.standing());
+    }
+
+    @Test
     void aNodeThatHasJoinedStopsTheRunBecauseTheCountIsOutdated() throws Exception {
         ReloadPlan plan = both();
         rig.nodes(

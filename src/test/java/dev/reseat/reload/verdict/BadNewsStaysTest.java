@@ -14,8 +14,11 @@ import dev.reseat.fakes.MemoryJournal;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.RecordedCalls;
 import dev.reseat.reload.Pace;
+import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.FollowUp;
@@ -24,6 +27,7 @@ import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.execute.RunExecution;
 import dev.reseat.reload.execute.Runner;
+import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.session.CheckedRun;
@@ -31,17 +35,25 @@ import dev.reseat.session.ChoiceBuilder;
 import dev.reseat.session.NextSteps;
 import dev.reseat.session.Recommendation;
 import dev.reseat.session.Session;
+import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.Environment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.traits.ServerTraits;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -81,6 +93,12 @@ class BadNewsStaysTest {
             runs.add(running.progress().run());
             clock.set(Duration.ofMinutes(1));
             return runs.getLast().verdict().orElseThrow();
+        }
+
+        /// Stores the last run too.
+        void store(StoredMemory stored, String what) throws JournalException {
+            stored.add(runs.getLast(), journal.events());
+            stored.assertAgreesWithAllRuns(cluster.snapshot(), what);
         }
 
         Session session() {
@@ -127,7 +145,8 @@ class BadNewsStaysTest {
     }
 
     @Test
-    void noFailoverLostAnswerOrRestartMakesAVerdictGreenOrSpreadsTheBuild() throws Exception {
+    void noFailoverLostAnswerOrRestartMakesAVerdictGreenOrSpreadsTheBuild(@TempDir Path folder)
+            throws Exception {
         Random random = new Random(20_261_227);
         int steps = 0;
         for (int number = 0; number < DAYS; number++) {
@@ -135,36 +154,122 @@ class BadNewsStaysTest {
                     new Day(
                             random.nextBoolean() ? Example.BAO_2_7 : Example.VAULT_1_20,
                             1 + random.nextInt(4));
-            ReloadPlan plan = day.cluster.move();
-            for (int step = 0; ; step++) {
-                boolean fails =
-                        plan.mounts().stream()
-                                .anyMatch(m -> m.expected().equals(Optional.of(Plans.NEW)));
-                String what = "day %d after %s".formatted(number, day.cluster.requests());
-                if (step > 0 && fails) {
-                    assertEquals(
-                            List.of(),
-                            paths(plan).stream().filter(day.cluster::works).toList(),
-                            what);
-                    assertFalse(day.session().alarming(plan, true), what);
-                }
-                int reload = day.cluster.requests().size() + (step == 0 ? CANARY : 1);
-                if (random.nextInt(3) == 0) {
-                    day.cluster.lose(reload);
-                }
-                day.cluster.after(reload, disturbance(random, day.cluster));
-                Verdict verdict = day.run(plan);
-                assertFalse(fails && verdict.confirmed(), what);
-                disturbance(random, day.cluster).run();
-                Optional<NextSteps.Offer> next = day.next().recommended();
-                if (next.isEmpty() || step == STEPS) {
-                    break;
-                }
-                plan = day.plan(next.get().step());
-                steps++;
+            try (StoredMemory stored =
+                    new StoredMemory(folder.resolve(number + ".db"), day.clock)) {
+                steps += followTheAdvice(day, number, random, stored);
             }
         }
         assertTrue(steps > DAYS, steps + " steps");
+    }
+
+    /// Returns the number of steps taken.
+    private static int followTheAdvice(Day day, int number, Random random, StoredMemory stored)
+            throws Exception {
+        ReloadPlan plan = day.cluster.move();
+        for (int step = 0; ; step++) {
+            boolean fails =
+                    plan.mounts().stream()
+                            .anyMatch(m -> m.expected().equals(Optional.of(Plans.NEW)));
+            String what = "day %d after %s".formatted(number, day.cluster.requests());
+            if (step > 0 && fails) {
+                assertEquals(
+                        List.of(), paths(plan).stream().filter(day.cluster::works).toList(), what);
+                assertFalse(day.session().alarming(plan, true), what);
+            }
+            int reload = day.cluster.requests().size() + (step == 0 ? CANARY : 1);
+            if (random.nextInt(3) == 0) {
+                day.cluster.lose(reload);
+            }
+            day.cluster.after(reload, disturbance(random, day.cluster));
+            Verdict verdict = day.run(plan);
+            assertFalse(fails && verdict.confirmed(), what);
+            day.store(stored, what);
+            disturbance(random, day.cluster).run();
+            Optional<NextSteps.Offer> next = day.next().recommended();
+            if (next.isEmpty() || step == STEPS) {
+                return step;
+            }
+            plan = day.plan(next.get().step());
+        }
+    }
+
+    /// Advice seldom leads to a good run or repeats one. These administrators do anything, also twice.
+    @Test
+    void theStoredMemoryLosesNothingBySkippingGoodAndRepeatedRuns(@TempDir Path folder)
+            throws Exception {
+        Random random = new Random(20_261_229);
+        int skipped = 0;
+        for (int number = 0; number < DAYS / 3; number++) {
+            Day day =
+                    new Day(
+                            any(random, Example.BAO_2_7, Example.VAULT_1_20, Example.ENTERPRISE),
+                            1 + random.nextInt(3));
+            if (random.nextInt(4) > 0) {
+                day.cluster.reporting();
+            }
+            try (StoredMemory stored =
+                    new StoredMemory(folder.resolve(number + ".db"), day.clock)) {
+                List<ReloadChoice> chosen = new ArrayList<>();
+                for (int run = 0; run < 8; run++) {
+                    anyTrouble(random, day.cluster);
+                    chosen.add(
+                            run > 0 && random.nextBoolean()
+                                    ? chosen.get(random.nextInt(run))
+                                    : anyChoice(random, day.cluster.snapshot()));
+                    ReloadPlan plan = day.session().plan(chosen.getLast());
+                    if (plan.sendable()) {
+                        day.run(plan);
+                        day.store(stored, "day " + number);
+                    }
+                }
+                skipped += stored.skipped();
+            }
+        }
+        assertTrue(skipped > DAYS / 3, skipped + " runs skipped");
+    }
+
+    private static void anyTrouble(Random random, LivingCluster cluster) {
+        cluster.with(Program.WORKS, NODES);
+        int request = cluster.requests().size() + 1 + random.nextInt(2);
+        switch (random.nextInt(10)) {
+            case 0 -> cluster.with(any(random, Program.values()), NODES);
+            case 1, 2 -> cluster.with(any(random, Program.values()), any(random, NODES));
+            case 3 -> cluster.lose(request);
+            case 4 -> cluster.refuse(request, RecordedCalls.REFUSED);
+            case 5 -> cluster.after(request, disturbance(random, cluster));
+            default -> {}
+        }
+    }
+
+    private static ReloadChoice anyChoice(Random random, ClusterSnapshot now) {
+        List<MountPath> paths = new ArrayList<>(now.mounts().stream().map(Mount::path).toList());
+        Collections.shuffle(paths, random);
+        ReloadTarget some =
+                new ReloadTarget.OfMounts(paths.subList(0, 1 + random.nextInt(paths.size())));
+        List<NodeAddress> nodes = Stream.of(NODES).map(Example::address).toList();
+        Pace pace = any(random, Pace.values());
+        ReloadChoice choice =
+                switch (now.traits().offersGlobal() ? random.nextInt(4) : 0) {
+                    case 0 -> new ReloadChoice(some, ReloadScope.LOCAL, pace);
+                    case 1 ->
+                            new ReloadChoice(
+                                    some,
+                                    ReloadScope.LOCAL,
+                                    pace,
+                                    nodes.subList(random.nextInt(nodes.size()), nodes.size()),
+                                    null);
+                    default -> new ReloadChoice(some, ReloadScope.GLOBAL, pace);
+                };
+        return any(
+                random,
+                choice,
+                Plans.moving(choice, Plans.NEW.version()),
+                Plans.moving(choice, Plans.OLD.version()));
+    }
+
+    @SafeVarargs
+    private static <T> T any(Random random, T... options) {
+        return options[random.nextInt(options.length)];
     }
 
     private static Runnable disturbance(Random random, LivingCluster cluster) {
