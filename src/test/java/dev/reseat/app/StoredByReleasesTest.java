@@ -64,6 +64,7 @@ import dev.reseat.vault.traits.ServerVersion;
 import dev.reseat.vault.traits.TraitsTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -89,7 +90,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Opens files that earlier versions have written, each in a folder named after its commit. Every later version must do so.
 /// The last runs in the journals were in flight when their process was killed. A folder `read` has what the release itself
-/// read from its files. `edd6dc3c` writes settings, looks and connections byte for byte like `22f7d8b2`, so its folder has none.
+/// read from its files. Later releases write settings, looks and connections like `22f7d8b2`, so only its folder has all fields.
 class StoredByReleasesTest {
     private static final ClusterIdentity CLUSTER = new ClusterIdentity("7f3a", "");
     private static final String CONTEXT = "arn:aws:eks:eu-central-1:000000000000:cluster/eu";
@@ -211,6 +212,16 @@ class StoredByReleasesTest {
 
     private List<SavedConnection> connections(String commit) {
         return SavedConnections.open(written(commit).connectionsFile(), threads, List.of()).all();
+    }
+
+    @Test
+    void connectionsOfRealServersKeepTheirClusterIds() {
+        assertEquals(
+                List.of(
+                        new ClusterIdentity("4beb4476-7763-0664-b5d9-05249ed92204", ""),
+                        new ClusterIdentity("2c645d72-dfd9-4f86-a56a-3be2f94478a2", "")),
+                connections("6648a36d").stream().map(SavedConnection::cluster).toList());
+        assertEquals(Optional.of("127.0.86.11"), looks().read("last connection"));
     }
 
     @Test
@@ -366,10 +377,11 @@ class StoredByReleasesTest {
     }
 
     /// The runs of `22f7d8b2` have read logs: one that verifies a restart, one that explains a failure in Kubernetes. Those of
-    /// `edd6dc3c` met real servers: rehearsals, good moves, failures with a second run, and a standby that lagged. Each release has
-    /// itself ended all killed runs but the last.
+    /// `edd6dc3c` met real servers: rehearsals, good moves, failures with a second run, and a standby that lagged. Those of
+    /// `6648a36d` add global reloads that fail on a standby, a load balancer, and a mock of Vault Enterprise. Each release has itself
+    /// ended all killed runs but the last.
     @ParameterizedTest
-    @CsvSource({"22f7d8b2, 7, " + KILLED, "edd6dc3c, 14, a409ead7"})
+    @CsvSource({"22f7d8b2, 7, " + KILLED, "edd6dc3c, 14, a409ead7", "6648a36d, 15, 761a1250"})
     void runsReadAsTheyDid(String commit, int count, String killed) throws IOException {
         CommandUser user = new CommandUser(written(commit).state());
         assertKept(
@@ -405,34 +417,41 @@ class StoredByReleasesTest {
         }
     }
 
-    /// On OpenBao, `billing/` couldn't initialize twice, and `zones/` is down on a standby. On Vault, `payroll/` couldn't initialize
-    /// twice and still responds, while a second run has cured `zones/`. Both clusters have all these paths, and a `node-1`.
+    /// `edd6dc3c`: On OpenBao, `billing/` couldn't initialize twice, and `zones/` is down on a standby. On Vault, `payroll/` couldn't
+    /// initialize twice and still responds, while a second run has cured `zones/`. Both clusters have all these paths, and a `node-1`.
+    ///
+    /// `6648a36d`: On OpenBao, each standby has a mount that is down. On Vault, two mounts and a neighbor couldn't initialize.
     @ParameterizedTest
-    @CsvSource({"openbao, 6", "vault, 1"})
-    void failuresThatStoodStillStand(String server, int count) throws IOException {
-        JsonNode status = status(server);
+    @CsvSource({
+        "edd6dc3c, openbao, 6",
+        "edd6dc3c, vault, 1",
+        "6648a36d, openbao, 3",
+        "6648a36d, vault, 3"
+    })
+    void failuresThatStoodStillStand(String commit, String server, int count) throws IOException {
+        JsonNode status = status(commit, server);
         List<StoodFailure> then = StoodFailure.listedIn(status);
         assertEquals(count, then.size());
 
         List<FailedReload> now = failures(status, Duration.ZERO).standing();
 
-        assertEquals(Set.copyOf(then), StoodFailure.of(now));
+        assertEquals(Set.copyOf(then), StoodFailure.of(now, commit));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"openbao", "vault"})
-    void failuresThatStoodAreNotesAfterALateUpgrade(String server) throws IOException {
-        JsonNode status = status(server);
+    @CsvSource({"edd6dc3c, openbao", "edd6dc3c, vault", "6648a36d, openbao", "6648a36d, vault"})
+    void failuresThatStoodAreNotesAfterALateUpgrade(String commit, String server)
+            throws IOException {
+        JsonNode status = status(commit, server);
 
         FailedReloads now = failures(status, Duration.ofDays(365));
 
         assertEquals(List.of(), now.standing());
-        assertEquals(Set.copyOf(StoodFailure.listedIn(status)), StoodFailure.of(now.old()));
+        assertEquals(Set.copyOf(StoodFailure.listedIn(status)), StoodFailure.of(now.old(), commit));
     }
 
-    private JsonNode status(String server) {
-        return JSON.readTree(
-                written("edd6dc3c").state().resolve("read/status-" + server + ".json"));
+    private JsonNode status(String commit, String server) {
+        return JSON.readTree(written(commit).state().resolve("read/status-" + server + ".json"));
     }
 
     /// An entry of `failedReloads`.
@@ -452,10 +471,10 @@ class StoredByReleasesTest {
                     .toList();
         }
 
-        /// Leaves out neighbors, which the release didn't remember.
-        static Set<StoodFailure> of(List<FailedReload> failures) {
+        /// Leaves out neighbors for the release that didn't remember them.
+        static Set<StoodFailure> of(List<FailedReload> failures, String commit) {
             return failures.stream()
-                    .filter(f -> !f.ofNeighbor())
+                    .filter(f -> !(f.ofNeighbor() && commit.equals("edd6dc3c")))
                     .map(f ->
                             new StoodFailure(
                                     f.mount().path().value(),
@@ -516,7 +535,7 @@ class StoredByReleasesTest {
         }
     }
 
-    /// Gives the node a cluster address, which the release's runs lack.
+    /// Gives the node the cluster address that it had. The runs of `edd6dc3c` lack it.
     private static Node node(JsonNode listed) {
         String name = listed.path("name").asString();
         NodeAddress address = new NodeAddress(listed.path("address").asString());
@@ -529,7 +548,7 @@ class StoredByReleasesTest {
                 listed.path("version").asString(),
                 null,
                 null,
-                name + ":8201");
+                URI.create(address.value()).getHost() + ":8201");
     }
 
     /// It was killed while a slow node still reloaded the first of two mounts. Its lock file is still there.
