@@ -71,6 +71,8 @@ for package in target/packages/*; do
             cp -R "$volume/Reseat.app" $folder/
             # the system's scanners can keep a volume busy
             hdiutil detach -force "$volume" || echo "$volume stays mounted." >&2
+            # if hdiutil fails once, jpackage copies the program in a way that can break its signature
+            codesign --verify --deep --strict $folder/Reseat.app || fail "the signature of the program in the dmg is broken"
             try $folder/Reseat.app/Contents/MacOS/Reseat
             ;;
         *-user.msi) try_msi "$LOCALAPPDATA\\ReseatApp" ;;
