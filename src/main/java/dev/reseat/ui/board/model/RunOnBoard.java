@@ -14,6 +14,7 @@ import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.StatusCounts;
 import dev.reseat.ui.text.Tone;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /// The state of a reload on the cards and cables of the board.
@@ -100,11 +101,16 @@ record RunOnBoard(RunView view, RunRows rows) {
             return new RunBadge(standing, new BadgeText(word, standing.tone(), all));
         }
         int nodes = cells.all();
-        int node =
+        OptionalInt worst =
                 IntStream.range(0, nodes)
                         .filter(n -> CellStatus.of(run(), mount, n) == standing)
-                        .findFirst()
-                        .orElse(0);
+                        .findFirst();
+        if (worst.isEmpty()) {
+            // A report of Vault Enterprise can fail a mount without naming a node.
+            String word = CellBadge.ofMount(run(), mount);
+            return new RunBadge(standing, new BadgeText(word, standing.tone(), all));
+        }
+        int node = worst.getAsInt();
         BadgeText cell = CellBadge.of(run(), mount, node);
         String name = run().nodes().get(node).name();
         String word =

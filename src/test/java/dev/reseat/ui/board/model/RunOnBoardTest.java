@@ -93,6 +93,20 @@ class RunOnBoardTest {
     }
 
     @Test
+    void aMountThatAnUnnamedStandbyHasFailedIsRedAlthoughTheActiveNodeRunsIt() {
+        begin(Plans.changing(Example.ENTERPRISE, ReloadScope.GLOBAL, Pace.TOGETHER, 1));
+        ReloadStatus reports =
+                new ReloadStatus(List.of(new ReloadStatus.Report("id-7", "no such file")));
+        runs.sent(0).done(0).seen(0, 0, Plans.NEW);
+        runs.then(n ->
+                new ReloadEvent.Reported(
+                        n, Example.START, reports, new ReloadEvent.Poll(0, 0, "")));
+
+        assertEquals("failed on 1 node", mount(0).word());
+        assertEquals(Tone.DANGER, mount(0).tone());
+    }
+
+    @Test
     void whileTheRequestIsOutEachNodeIsWaitedFor() {
         begin(Pace.TOGETHER, 1);
         runs.sent(0);
