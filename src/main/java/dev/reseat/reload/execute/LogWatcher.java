@@ -10,6 +10,7 @@ import dev.reseat.vault.answer.LogLine;
 import dev.reseat.vault.answer.LogStream;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.NodeRole;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -25,6 +26,7 @@ final class LogWatcher {
 
     private static final String NO_ROUTE =
             "a log needs the node’s own address, so connect there, or through Kubernetes or SSH";
+    private static final String NOT_READ = "Reseat doesn’t read the logs of performance standbys";
 
     private final Cluster cluster;
     private final EventRecorder recorder;
@@ -60,6 +62,7 @@ final class LogWatcher {
         for (int node : step.nodes()) {
             PlannedNode planned = plan.nodes().get(node);
             planned.whyUnreadable()
+                    .map(why -> planned.role() == NodeRole.PERFORMANCE_STANDBY ? NOT_READ : why)
                     .ifPresent(why -> miss(node, planned.balanced() ? NO_ROUTE : why));
         }
         recorder.perform(

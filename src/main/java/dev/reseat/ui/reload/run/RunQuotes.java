@@ -83,6 +83,14 @@ final class RunQuotes {
                     + " … "
                     + text.substring(tail);
         }
+        // Vault lists one error for each plugin protocol that it has tried.
+        Optional<String> item =
+                Stream.of(text.split(" \\* ", -1))
+                        .filter(i -> i.length() < LONGEST && i.contains(known.get().group()))
+                        .findFirst();
+        if (item.isPresent()) {
+            return "… " + item.get();
+        }
         int start = known.get().start();
         if (start >= tail) {
             return "… "

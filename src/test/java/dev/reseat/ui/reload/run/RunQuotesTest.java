@@ -1,5 +1,6 @@
 package dev.reseat.ui.reload.run;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,16 @@ class RunQuotesTest {
                                 + FILLER
                                 + " Mode: -rwxr-xr-x");
         assertTrue(quote.startsWith("… " + cause) && quote.length() < 200, quote);
+    }
+
+    @Test
+    void ofSeveralErrorsTheOneWithTheCauseIsQuotedWhole() {
+        String cause =
+                "error verifying checksum: open /opt/plugins/corp-sso_v0.9.2: no such file or directory";
+        assertEquals(
+                "… " + cause,
+                RunQuotes.shortened(
+                        "failed to reload: 2 errors occurred: * %1$s * %1$s".formatted(cause)));
     }
 
     @Test
