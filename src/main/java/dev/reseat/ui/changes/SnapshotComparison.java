@@ -48,7 +48,9 @@ final class SnapshotComparison {
 
     /// Lists the changes: mounts first, then catalog, database connections, nodes and raft members.
     static List<Change> of(Assessment before, Assessment now) {
-        SnapshotComparison comparison = new SnapshotComparison(before, now);
+        // The history is read after the cluster, and what it remembers is no news.
+        SnapshotComparison comparison =
+                new SnapshotComparison(before.withoutHistory(), now.withoutHistory());
         ClusterSnapshot a = before.snapshot();
         ClusterSnapshot b = now.snapshot();
         comparison.part(a.auths(), b.auths(), comparison::mounts);

@@ -3,8 +3,16 @@ package dev.reseat.ui.changes;
 import static dev.reseat.ui.changes.ChangedSample.known;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.FakeRuns;
+import dev.reseat.fakes.Plans;
+import dev.reseat.fakes.RecordedCalls;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.SampleNodes;
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.advice.Ledger;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.FailedRequest;
@@ -17,6 +25,7 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
+import dev.reseat.vault.snapshot.FailedReloads;
 import dev.reseat.vault.snapshot.Raft;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -27,7 +36,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// Changes among database connections and raft members.
+/// Changes among catalog entries, database connections and raft members, and what is none.
 class StorageChangesTest {
     private static final MountPath LEDGER = MountPath.secret("db-ledger");
     private static final Databases SAMPLE = SampleCluster.full().databases().known().orElseThrow();
@@ -58,6 +67,29 @@ class StorageChangesTest {
 
     private static Databases databases(DatabaseConnection... all) {
         return new Databases(List.of(all), List.of(), false);
+    }
+
+    @Test
+    void aFailureThatTheHistoryRemembersIsNoChange() {
+        ReloadPlan plan = Plans.changing(Example.VAULT_1_20, ReloadScope.LOCAL, Pace.TOGETHER, 1);
+        FakeRuns runs = FakeRuns.willing();
+        runs.start(plan, _ -> {});
+        runs.sent(0).answered(0, RecordedCalls.failed("docs-0/")).seen(0, 0, Plans.NEW).closed();
+        Mount mount = Example.mount("docs-0/", "docs", Plans.NEW.version(), Plans.NEW);
+        Assessment read =
+                Assessment.of(Example.snapshot(Example.VAULT_1_20, List.of(mount), Plans.ROWS));
+        Assessment remembered =
+                read.with(
+                        new FailedReloads(
+                                Ledger.of(runs.run()).open(),
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                "",
+                                ""));
+
+        assertEquals(1, remembered.failed());
+        assertEquals(List.of(), SnapshotComparison.of(read, remembered));
     }
 
     /// Neither version nor checksum tell.
