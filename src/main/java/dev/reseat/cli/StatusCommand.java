@@ -9,6 +9,7 @@ import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.FailedReloads;
 import dev.reseat.vault.snapshot.MountState;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -72,9 +74,14 @@ final class StatusCommand extends Subcommand {
         Map<String, List<String>> mounts = new LinkedHashMap<>();
         for (Assessment.Assessed a : now.mounts()) {
             if (a.state() instanceof MountState.Down down && !down.tainted()) {
-                PluginErrorGuide.explain(down.why(), now.snapshot().traits().product())
-                        .ifPresent(advice ->
-                                mounts.computeIfAbsent(advice.sentences(), _ -> new ArrayList<>())
+                Optional<String> advice =
+                        PluginErrorGuide.explain(down.why(), now.snapshot().traits().product())
+                                .map(PluginErrorGuide.Advice::sentences);
+                now.causeOfDown(a)
+                        .map(cause -> FailedReloads.sentence(List.of(cause)))
+                        .or(() -> advice)
+                        .ifPresent(text ->
+                                mounts.computeIfAbsent(text, _ -> new ArrayList<>())
                                         .add(a.mount().path().value()));
             }
         }

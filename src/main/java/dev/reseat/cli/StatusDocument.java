@@ -14,7 +14,6 @@ import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.snapshot.PluginUsers;
-import dev.reseat.vault.snapshot.Raft;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +43,7 @@ final class StatusDocument {
                         unknown.addObject().put("what", gap.open().name()).put("why", gap.why()));
         ArrayNode nodes = status.putArray("nodes");
         snapshot.nodes().known().orElse(List.of()).forEach(n -> node(nodes.addObject(), n, health));
-        snapshot.unlisted().forEach(m -> member(nodes.addObject(), m, health.of(m)));
+        now.unlisted().forEach(m -> member(nodes.addObject(), m, health.ofUnlisted(m)));
         plugins(status.putArray("plugins"), now);
         ArrayNode mounts = status.putArray("mounts");
         now.mounts().stream()
@@ -70,10 +69,10 @@ final class StatusDocument {
         now.at(node).unanswered().forEach(to.putArray("unknown")::add);
     }
 
-    /// Adds a member that only the storage knows.
-    private static void member(ObjectNode to, Raft.Server member, Health.NodeState state) {
+    /// Adds a member that only the storage or the history knows.
+    private static void member(ObjectNode to, String member, Health.NodeState state) {
         boolean absent = state == Health.NodeState.DOWN;
-        to.put("name", member.id())
+        to.put("name", member)
                 .put("address", "")
                 .put("role", NodeRole.UNKNOWN.name())
                 .put("version", "")

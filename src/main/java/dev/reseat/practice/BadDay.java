@@ -22,7 +22,7 @@ public enum BadDay implements Option {
     ONE_NODE_FAILING(
             "one-node-failing",
             "One node failing",
-            "One standby lacks the binary of the new version. On OpenBao a reload of all nodes"
+            "One standby lacks the binary of the new version. On OpenBao a global reload"
                     + " takes down every mount there that is set to it."),
 
     ONE_NODE_UNABLE(

@@ -6,7 +6,6 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Balancing;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.Node;
-import dev.reseat.vault.snapshot.Raft;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -83,9 +82,9 @@ public record Health(Assessment now) {
         };
     }
 
-    /// Names the nodes that are sealed or stopped, also those that only the storage still knows.
+    /// Names the nodes that are sealed or stopped, also those that only the storage or the history still knows.
     public List<String> nodesDown() {
-        return ExpectedNodes.absent(now.snapshot());
+        return ExpectedNodes.absent(now);
     }
 
     /// Warns of writes if a mount is down on a standby that they can crash.
@@ -111,8 +110,8 @@ public record Health(Assessment now) {
     }
 
     /// Returns the state of a member that the cluster's list of nodes lacks.
-    public NodeState of(Raft.Server unlisted) {
-        return nodesDown().contains(unlisted.id()) ? NodeState.DOWN : NodeState.UNREAD;
+    public NodeState ofUnlisted(String member) {
+        return nodesDown().contains(member) ? NodeState.DOWN : NodeState.UNREAD;
     }
 
     /// Lists everything that Reseat has no answer about.

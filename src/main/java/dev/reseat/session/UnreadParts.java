@@ -18,7 +18,6 @@ import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.Node;
-import dev.reseat.vault.snapshot.Raft;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -91,13 +90,13 @@ final class UnreadParts {
 
     /// Names the nodes that may be stopped. A cluster lists no standby if all are, and for a moment after an election.
     private void possiblyStoppedNodes() {
-        List<String> absent = ExpectedNodes.absent(snapshot);
+        List<String> absent = ExpectedNodes.absent(now);
         List<String> names =
                 Stream.concat(
                                 snapshot.nodes().known().orElse(List.of()).stream()
                                         .filter(Node::absent)
                                         .map(Node::name),
-                                snapshot.unlisted().stream().map(Raft.Server::id))
+                                now.unlisted().stream())
                         .filter(name -> !absent.contains(name))
                         .toList();
         if (!names.isEmpty()) {

@@ -110,6 +110,7 @@ class CommandRunsTest {
                 failed.text("/next/0/command")
                         .matches(".* --node bao-3 --ticket 'it'.*'s 42' --yes"),
                 failed::err);
+        user.run("status").ends(0).says("no such file or directory");
 
         started.getLast().copyPrograms("bao-3");
         Result repaired = next(user, failed, "HEAL").ends(0);

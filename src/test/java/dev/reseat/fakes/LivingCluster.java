@@ -68,6 +68,7 @@ public final class LivingCluster extends PartialCluster {
     private final Map<String, String> set = new TreeMap<>();
     private final Map<String, PluginBuild> running = new HashMap<>();
     private final Set<String> dead = new HashSet<>();
+    private final Set<String> unlisted = new HashSet<>();
     private final Set<String> unsaved = new HashSet<>();
     private final Map<String, Program> programs = new HashMap<>();
     private final Map<String, UnaryOperator<Node>> troubles = new HashMap<>();
@@ -115,6 +116,11 @@ public final class LivingCluster extends PartialCluster {
                                 .failed(Example.refused()));
     }
 
+    /// Drops a stopped node from the list of nodes, as a new command finds it.
+    public synchronized void unlist(String node) {
+        unlisted.add(node);
+    }
+
     /// Leaves the cluster without an active node.
     public synchronized void loseQuorum() {
         active = "";
@@ -135,6 +141,7 @@ public final class LivingCluster extends PartialCluster {
     /// Starts a node again, and with it every mount as it is set.
     public synchronized void bringBack(String node) {
         troubles.remove(node);
+        unlisted.remove(node);
         started.put(node, clock.now());
         set.keySet().forEach(mount -> start(node, mount, false));
     }
@@ -278,6 +285,7 @@ public final class LivingCluster extends PartialCluster {
 
     private List<Node> nodes() {
         return Stream.of("bao-0", "bao-1", "bao-2")
+                .filter(n -> !unlisted.contains(n))
                 .map(n ->
                         troubles.getOrDefault(n, UnaryOperator.identity())
                                 .apply(

@@ -11,6 +11,7 @@ import dev.reseat.fakes.LivingCluster;
 import dev.reseat.fakes.LivingCluster.Program;
 import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.fakes.Plans;
+import dev.reseat.fakes.RecordedCalls;
 import dev.reseat.history.SqliteJournal;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
@@ -31,8 +32,10 @@ import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.reasons.Reasoning;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.NodeReports;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -152,6 +155,19 @@ class BadPluginTest {
     }
 
     @Test
+    void theDetailsOfAMountThatIsDownQuoteTheCauseFromItsReload() {
+        cluster.with(Program.MISSING, "bao-1");
+        move();
+        Assessment now = session().read();
+
+        Reasoning why = Reasoning.of(now, now.mounts().getFirst(), new NodeReports(List.of()));
+
+        String cause = ((Answer.Failed) RecordedCalls.failed("docs-0/")).items().getFirst().cause();
+        assertEquals("Why is it down on bao-1?", why.question());
+        assertTrue(why.quote().startsWith(cause), why::toString);
+    }
+
+    @Test
     void aFailureAtTheActiveNodeLeadsBackNodeByNode() {
         cluster.with(Program.MISSING, "bao-0");
 
@@ -226,6 +242,23 @@ class BadPluginTest {
         assertTrue(session().plan(cluster.move().choice()).fails(), "global");
         assertTrue(run(step(failed, Kind.GO_BACK)).verdict().orElseThrow().good());
         assertTrue(session().plan(usual(Plans.NEW.version())).fails(), "the same move again");
+    }
+
+    /// The manual's first policy can't read raft's members.
+    @Test
+    void aCrashedStandbyThatNothingListsStaysDownAlsoAfterGoingBack() {
+        ReloadRun failed = crashOfFirstStandby();
+        cluster.unlist("bao-1");
+        assertEquals(List.of("bao-1"), new Health(session().read()).nodesDown());
+
+        ReloadRun back = run(step(failed, Kind.GO_BACK));
+
+        assertTrue(back.verdict().orElseThrow().beside().contains("bao-1 is sealed or stopped"));
+        Health health = new Health(session().read());
+        assertEquals(List.of("bao-1"), health.nodesDown());
+        assertTrue(health.concerns().contains(Health.Concern.LAST_RELOAD_FAILED));
+        cluster.bringBack("bao-1");
+        assertEquals(List.of(), new Health(session().read()).concerns());
     }
 
     @Test

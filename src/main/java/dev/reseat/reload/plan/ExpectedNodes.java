@@ -8,11 +8,11 @@ import dev.reseat.reload.RunningNodes;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Balancing;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
-import dev.reseat.vault.snapshot.Raft;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -167,16 +167,15 @@ public final class ExpectedNodes {
         return node.unrouted() && silent ? NO_ROUTE : trouble.brief();
     }
 
-    /// Names the members of the cluster that run nothing. Those that stopped before Reseat connected are known only to raft.
-    public static List<String> absent(ClusterSnapshot snapshot) {
+    /// Names the members of the cluster that run nothing. Those that stopped before Reseat connected are known only to raft,
+    /// or to the history.
+    public static List<String> absent(Assessment now) {
+        ClusterSnapshot snapshot = now.snapshot();
         Stream<String> known =
                 snapshot.nodes().known().orElse(List.of()).stream()
                         .filter(snapshot::absent)
                         .map(Node::name);
-        Stream<String> members =
-                snapshot.unlisted().stream()
-                        .filter(_ -> snapshot.listsStandbys())
-                        .map(Raft.Server::id);
+        Stream<String> members = now.unlisted().stream().filter(_ -> snapshot.listsStandbys());
         return Stream.concat(known, members).toList();
     }
 

@@ -30,14 +30,15 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
         return snapshot.nodes().known().orElse(List.of());
     }
 
-    void add() {
+    /// @param absent the nodes that are sealed or stopped
+    void add(List<String> absent) {
         active();
         chosen();
         restarts();
         others();
         new QuorumChecks(snapshot, plan, found).add();
         new UnseenNodeChecks(snapshot, plan, found).add();
-        new StandbyFiles(snapshot, found).forAbsent(plan);
+        new StandbyFiles(snapshot, found).forAbsent(plan, absent);
         address();
         versions();
     }

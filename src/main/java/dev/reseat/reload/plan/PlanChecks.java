@@ -90,7 +90,7 @@ final class PlanChecks {
         token();
         server();
         TestSentences.planned(plan).ifPresent(text -> found.note(Code.TEST_READS, text));
-        new NodeChecks(snapshot, plan, found).add();
+        new NodeChecks(snapshot, plan, found).add(ExpectedNodes.absent(assessment));
         new HarmChecks(assessment, plan, found, evidence).add();
         new NeighborChecks(snapshot, plan, found).add();
         new PinChecks(assessment, plan, found).add();

@@ -129,8 +129,7 @@ final class StandbyFiles {
     }
 
     /// Names the nodes that are sealed or stopped, with the programs that they start when they return.
-    void forAbsent(ReloadPlan plan) {
-        List<String> absent = ExpectedNodes.absent(snapshot);
+    void forAbsent(ReloadPlan plan, List<String> absent) {
         if (absent.isEmpty()) {
             return;
         }

@@ -41,8 +41,8 @@ record UnseenNodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
         } else {
             List<String> members =
                     snapshot.unlisted().stream()
+                            .filter(_ -> !snapshot.listsStandbys())
                             .map(Raft.Server::id)
-                            .filter(id -> !ExpectedNodes.absent(snapshot).contains(id))
                             .toList();
             if (!members.isEmpty()) {
                 found.note(

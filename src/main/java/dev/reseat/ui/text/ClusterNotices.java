@@ -9,6 +9,7 @@ import dev.reseat.vault.snapshot.Raft;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Messages about what couldn't be read from the cluster.
 public final class ClusterNotices {
@@ -39,6 +40,16 @@ public final class ClusterNotices {
             }
         }
         return List.copyOf(notices);
+    }
+
+    /// Names the nodes that only the history still knows.
+    public static Stream<Notice> vanished(Assessment now) {
+        return now.vanished().stream()
+                .map(node ->
+                        new Notice(
+                                Messages.text("nodes.vanished", node),
+                                Messages.text("nodes.unlistedAdvice"),
+                                Tone.ATTENTION));
     }
 
     /// Tells of the mounts whose last reload failed although they aren't down. The newest failure gives the words.

@@ -179,6 +179,7 @@ final class Banners {
         if (shown.isPresent()) {
             history(shown.get()).forEach(notices::add);
             notices.addAll(ClusterNotices.of(shown.get().snapshot()));
+            ClusterNotices.vanished(shown.get()).forEach(notices::add);
         }
         notices.addAll(model.navigation().all().noticesProperty().getValue());
         return notices;

@@ -25,7 +25,12 @@ public sealed interface Probe {
 
         /// Returns true if the mount has no backend at all, and not one that fails to start.
         public boolean noBackend() {
-            return status == 404 && words.contains("backend is nil");
+            return status == 404 && noBackend(words);
+        }
+
+        /// Returns true for the server's text about such a mount, which names no cause.
+        public static boolean noBackend(String words) {
+            return words.contains("backend is nil");
         }
 
         /// Returns true for the server's text about a mount whose disable or move has begun and not ended. No reload cures that.

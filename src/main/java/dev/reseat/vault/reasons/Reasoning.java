@@ -3,7 +3,9 @@ package dev.reseat.vault.reasons;
 import dev.reseat.vault.reasons.Reason.About;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.MountState;
+import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.NodeReports;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +45,16 @@ public record Reasoning(String question, String answer, String quote, List<Reaso
         List<Reason> reasons =
                 new ReasonSteps(e)
                         .all(Optional.ofNullable(assessment.unanswered().get(assessed.location())));
+        Optional<FailedReload> known = assessment.causeOfDown(assessed);
+        if (known.isPresent() && !(assessed.next() instanceof NextStart.NoRow)) {
+            // No cure is named, because somebody may have applied it since.
+            return new Reasoning(
+                    question(e),
+                    "It failed to start on %s with this error. Remove the cause, then reload it there."
+                            .formatted(known.get().node().name()),
+                    known.get().words(),
+                    reasons);
+        }
         String change = new Conclusion(e).sentence();
         String answer =
                 cause(assessed.state(), reasons).map(c -> c.sentence() + " ").orElse("") + change;

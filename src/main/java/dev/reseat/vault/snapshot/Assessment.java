@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toMap;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;
@@ -314,8 +315,41 @@ public final class Assessment {
         return shown == null ? this : shown;
     }
 
+    /// Names the nodes of recent failures that nothing lists now. A crashed standby soon leaves the list of nodes, so without
+    /// raft's members only the history knows it.
+    public List<String> vanished() {
+        if (!(snapshot.nodes() instanceof Part.Known<?>) || snapshot.raft().known().isPresent()) {
+            return List.of();
+        }
+        return failures.open()
+                .filter(f -> f.recentAt(snapshot.begunAt()))
+                .map(FailedReload::node)
+                .filter(node -> node.alone() && node.named() && node.in(snapshot).isEmpty())
+                .map(FailedReload.At::name)
+                .distinct()
+                .toList();
+    }
+
+    /// Names the members that the cluster's list of nodes lacks.
+    public List<String> unlisted() {
+        return Stream.concat(snapshot.unlisted().stream().map(Raft.Server::id), vanished().stream())
+                .toList();
+    }
+
     public FailedReloads failures() {
         return failures;
+    }
+
+    /// Finds the standing failure that tells why a mount is down, if its node only says that it has no backend.
+    public Optional<FailedReload> causeOfDown(Assessed mount) {
+        if (!(mount.state() instanceof MountState.Down down) || !Probe.Down.noBackend(down.why())) {
+            return Optional.empty();
+        }
+        return failuresOf(mount.location()).stream()
+                .filter(f -> !f.suspected() && !f.ofConnection())
+                .filter(f -> down.nodes().contains(f.node().name()))
+                .filter(f -> !Probe.Down.noBackend(f.words()))
+                .findFirst();
     }
 
     /// The standing failures of a mount, the newest first.

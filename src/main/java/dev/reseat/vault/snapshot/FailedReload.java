@@ -66,9 +66,13 @@ public record FailedReload(
     /// @param name its address if the token couldn't read the names
     /// @param alone false if the result is about whichever node serves the mount, because standbys show nothing of their own
     public record At(String name, NodeAddress asked, boolean alone) {
+        public boolean named() {
+            return !name.equals(asked.value());
+        }
+
         /// Returns true for the same node. An address counts only without a name, because it can lead to several nodes in turn.
         public boolean is(String otherName, NodeAddress otherAsked) {
-            boolean unnamed = name.equals(asked.value()) || otherName.equals(otherAsked.value());
+            boolean unnamed = !named() || otherName.equals(otherAsked.value());
             // Nodes that share a host name have their address in their name, but only while two are
             // listed.
             boolean alike =
@@ -95,7 +99,7 @@ public record FailedReload(
         /// Returns true if the storage names no member that could be the node. The list of nodes alone drops a node that is only away.
         public boolean removedFrom(ClusterSnapshot snapshot) {
             return alone
-                    && !name.equals(asked.value())
+                    && named()
                     && snapshot.nodes() instanceof Part.Known<?>
                     && snapshot.raft() instanceof Part.Known<?>
                     && snapshot.unlisted().isEmpty()
