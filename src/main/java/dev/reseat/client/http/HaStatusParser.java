@@ -4,6 +4,7 @@ import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
@@ -28,6 +29,12 @@ public final class HaStatusParser {
                                 hostAndPort(n.path("cluster_address").asString(""))));
             }
         }
+        // Servers shuffle nodes that publish the same address, and another order would be another
+        // plan.
+        named.sort(
+                Comparator.comparing(Node::name)
+                        .thenComparing(n -> n.apiAddress().value())
+                        .thenComparing(Node::clusterAddress));
         return named;
     }
 
