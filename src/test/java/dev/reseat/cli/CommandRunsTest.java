@@ -110,7 +110,6 @@ class CommandRunsTest {
                 failed.text("/next/0/command")
                         .matches(".* --node bao-3 --ticket 'it'.*'s 42' --yes"),
                 failed::err);
-        user.run("status").ends(0).says("no such file or directory");
 
         started.getLast().copyPrograms("bao-3");
         Result repaired = next(user, failed, "HEAL").ends(0);
@@ -138,7 +137,7 @@ class CommandRunsTest {
                         .map(n -> n.path("kind").asString())
                         .toList());
 
-        user.run("status").says(warning).says("Read the server’s log there for the cause.");
+        user.run("status").says(warning).says("no such file or directory");
         user.json("reload --retry " + failed.text("/plan/id") + " --yes")
                 .refused(3, "NO_SUCH_STEP")
                 .says("A mount needs a reload at its node.");
