@@ -138,9 +138,8 @@ public enum Scope {
     /// Returns why this scope can't be chosen on a cluster as it is now. Empty if it can.
     public Optional<String> objection(ClusterSnapshot now) {
         boolean alone = this == NODE_BY_NODE && inService(now).size() < 2;
-        return objection(now.traits())
-                .or(() ->
-                        Optional.of("Node by node needs two nodes in service.").filter(_ -> alone));
+        String why = "Node by node needs two nodes that Reseat reaches.";
+        return objection(now.traits()).or(() -> Optional.of(why).filter(_ -> alone));
     }
 
     /// Returns the server's field for it.

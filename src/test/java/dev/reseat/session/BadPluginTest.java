@@ -29,6 +29,7 @@ import dev.reseat.reload.advice.RunFailures;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.ui.text.ClusterNotices;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.MountPath;
@@ -256,6 +257,7 @@ class BadPluginTest {
         assertTrue(back.verdict().orElseThrow().beside().contains("bao-1 is sealed or stopped"));
         Health health = new Health(session().read());
         assertEquals(List.of("bao-1"), health.nodesDown());
+        assertEquals(1, ClusterNotices.vanished(health.now()).count());
         assertTrue(health.concerns().contains(Health.Concern.LAST_RELOAD_FAILED));
         cluster.bringBack("bao-1");
         assertEquals(List.of(), new Health(session().read()).concerns());
@@ -298,6 +300,21 @@ class BadPluginTest {
         assertEquals(Optional.empty(), run.outage());
         assertFalse(
                 session().plan(step(run, Kind.CONTINUE)).sendable(), "it may not be left behind");
+    }
+
+    @Test
+    void aStandbyWithoutARouteHasStoppedOnceTheClusterMissesIt() {
+        cluster.hide("bao-1");
+        Session session = session();
+        ReloadPlan plan = session.plan(cluster.move().choice());
+        Approval approval = Approval.of(plan).accepting(List.of(Check.Code.UNSEEN_NODES));
+        StartResult started = session.apply(approval, SecretValues.NONE, _ -> {}, () -> true);
+        ReloadRun global = assertInstanceOf(StartResult.Begun.class, started).progress().run();
+        assertEquals(Optional.empty(), CheckedRun.of(session(), global, false).run().outage());
+
+        cluster.stop("bao-1");
+
+        assertTrue(CheckedRun.of(session(), global, false).run().hasStopped("bao-1"));
     }
 
     @Test

@@ -80,7 +80,10 @@ record OutageCheck(Cluster cluster, EventRecorder recorder, RunClock clock) {
                     || recorder.run().takenOver().filter(t -> t.asked() == null).isEmpty();
         }
         return nodes.stream()
-                .anyMatch(n -> refuses(n) && !n.absent() && suspects().anyMatch(p -> p.is(n)));
+                .anyMatch(n ->
+                        refuses(n)
+                                && !n.absent()
+                                && suspects().anyMatch(p -> p.unseen() == null && p.is(n)));
     }
 
     private static boolean leaderless(List<Node> nodes) {
@@ -101,8 +104,20 @@ record OutageCheck(Cluster cluster, EventRecorder recorder, RunClock clock) {
         return nodes.stream()
                 .filter(planned::is)
                 .findFirst()
-                .map(n -> n.absent() && (before || refuses(n)))
+                .map(n ->
+                        n.absent()
+                                && (before
+                                        || (planned.unseen() == null
+                                                ? refuses(n)
+                                                : listIsSettled(nodes))))
                 .orElse(before);
+    }
+
+    /// Only the cluster's list tells of a node without a route. After an election, it lacks standbys that run.
+    private boolean listIsSettled(List<Node> nodes) {
+        PlannedNode leader = recorder.run().plan().nodes().getFirst();
+        return nodes.stream().anyMatch(n -> n.active() && leader.is(n))
+                && nodes.stream().anyMatch(n -> n.lastEcho() != null);
     }
 
     /// After the verdict, a node on which all has worked has stopped for another reason.
@@ -112,10 +127,9 @@ record OutageCheck(Cluster cluster, EventRecorder recorder, RunClock clock) {
         troubled.addAll(UnconfirmedNodes.nodes(run));
         return run.nodes().stream()
                 .filter(n ->
-                        n.unseen() == null
-                                && (run.verdict().isEmpty()
-                                        || troubled.contains(n.name())
-                                        || run.hasStopped(n.name())));
+                        run.verdict().isEmpty()
+                                || troubled.contains(n.name())
+                                || run.hasStopped(n.name()));
     }
 
     private static boolean answers(Node node) {

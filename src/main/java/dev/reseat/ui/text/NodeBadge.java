@@ -26,6 +26,12 @@ public final class NodeBadge {
         Instant readAt = assessment.snapshot().nodes().whenRead().orElse(Instant.EPOCH);
         BadgeText own = of(node, readAt);
         NodeMounts mounts = assessment.at(node);
+        if (own.tone() == Tone.NEUTRAL && assessment.snapshot().absent(node)) {
+            return new BadgeText(
+                    Messages.text("node.dropped"),
+                    Tone.ATTENTION,
+                    Messages.text("node.dropped.why"));
+        }
         if (own.tone() != Tone.SUCCESS) {
             return own;
         }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.PluginBuild;
@@ -13,8 +15,10 @@ import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.ExternalMounts.Row;
 import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeRole;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class NodeBadgeTest {
@@ -49,6 +53,21 @@ class NodeBadgeTest {
     @Test
     void itNamesWhatIsDown() {
         assertEquals("Not responding on this node: docs-0000/, docs-0001/.", badge(2).why());
+    }
+
+    @Test
+    void aNodeThatReseatDoesNotAskNeedsAttentionOnceTheClusterMissesIt() {
+        NodeAddress shared = Example.address("vault");
+        Node dropped =
+                Node.listed("bao-3", shared, NodeRole.STANDBY, "", null, "")
+                        .failed(new VaultFailure.AddressShared(Example.tried()));
+        List<Node> nodes =
+                Stream.concat(Example.threeNodes().stream(), Stream.of(dropped)).toList();
+        ClusterSnapshot snapshot =
+                Example.snapshot(Example.BAO_2_7, List.of(), List.of())
+                        .withNodes(Example.known(nodes));
+
+        assertEquals(Tone.ATTENTION, NodeBadge.of(dropped, Assessment.of(snapshot)).tone());
     }
 
     /// A tooltip with thousands of paths would block the window while it is laid out.
