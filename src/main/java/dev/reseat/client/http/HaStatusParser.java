@@ -29,8 +29,7 @@ public final class HaStatusParser {
                                 hostAndPort(n.path("cluster_address").asString(""))));
             }
         }
-        // Servers shuffle nodes that publish the same address, and another order would be another
-        // plan.
+        // Servers shuffle nodes that publish the same address, which would outdate a plan.
         named.sort(
                 Comparator.comparing(Node::name)
                         .thenComparing(n -> n.apiAddress().value())
