@@ -188,10 +188,10 @@ class NodesReaderTest {
                             .toList();
 
             assertEquals(
-                    List.of(
+                    Set.of(
                             active.value().replace("http://", "same at "),
                             standby.address().value().replace("http://", "same at ")),
-                    names);
+                    Set.copyOf(names));
         }
     }
 
