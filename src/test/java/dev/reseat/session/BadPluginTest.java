@@ -32,6 +32,7 @@ import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.ui.text.ClusterNotices;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.reasons.Reasoning;
 import dev.reseat.vault.signin.Environment;
@@ -261,6 +262,42 @@ class BadPluginTest {
         assertTrue(health.concerns().contains(Health.Concern.LAST_RELOAD_FAILED));
         cluster.bringBack("bao-1");
         assertEquals(List.of(), new Health(session().read()).concerns());
+    }
+
+    @Test
+    void aCrashedStandbyThatNothingListsStaysDownAlsoAfterAGlobalWayBack() {
+        ReloadRun failed = crashOfFirstStandby();
+        cluster.unlist("bao-1");
+        ReloadChoice back = step(failed, Kind.GO_BACK);
+
+        ReloadRun global =
+                run(
+                        new ReloadChoice(
+                                back.target(),
+                                ReloadScope.GLOBAL,
+                                back.pace(),
+                                List.of(),
+                                back.version(),
+                                true,
+                                back.pinning()));
+
+        assertTrue(global.verdict().orElseThrow().good(), () -> sentence(global));
+        assertEquals(List.of(Health.Concern.NODE_DOWN), new Health(session().read()).concerns());
+        cluster.bringBack("bao-1");
+        assertEquals(List.of(), new Health(session().read()).concerns());
+    }
+
+    @Test
+    void noNodeIsCalledMissingWhileRaftsMembersAreBeingRead() {
+        crashOfFirstStandby();
+        cluster.unlist("bao-1");
+        Assessment read = session().read();
+
+        Assessment reading =
+                Assessment.of(read.snapshot().withRaft(new Part.Awaited<>())).with(read.failures());
+
+        assertEquals(List.of("bao-1"), read.vanished());
+        assertEquals(List.of(), reading.vanished());
     }
 
     @Test

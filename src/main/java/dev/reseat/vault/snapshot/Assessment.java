@@ -316,12 +316,14 @@ public final class Assessment {
     }
 
     /// Names the nodes of recent failures that nothing lists now. A crashed standby soon leaves the list of nodes, so without
-    /// raft's members only the history knows it.
+    /// raft's members only the history knows it. A past failure counts too, because going back starts no node.
     public List<String> vanished() {
-        if (!(snapshot.nodes() instanceof Part.Known<?>) || snapshot.raft().known().isPresent()) {
+        if (!(snapshot.nodes() instanceof Part.Known<?>)
+                || snapshot.raft() instanceof Part.Awaited<?>
+                || snapshot.raft().known().isPresent()) {
             return List.of();
         }
-        return failures.open()
+        return Stream.concat(failures.open(), failures.past().stream())
                 .filter(f -> f.recentAt(snapshot.begunAt()))
                 .map(FailedReload::node)
                 .filter(node -> node.alone() && node.named() && node.in(snapshot).isEmpty())

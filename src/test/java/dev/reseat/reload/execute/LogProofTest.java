@@ -411,6 +411,19 @@ class LogProofTest {
     }
 
     @Test
+    void theLogOfAPerformanceStandbyIsMissingBecauseItIsNotRead() throws Exception {
+        ReloadRun run =
+                run(
+                        named(
+                                Plans.sameBinary(
+                                        Example.ENTERPRISE, ReloadScope.GLOBAL, Pace.TOGETHER, 1)),
+                        _ -> {});
+
+        String gaps = String.join(" ", run.logs().gaps());
+        assertTrue(gaps.contains("Reseat doesn’t read the logs of performance standbys"), gaps);
+    }
+
+    @Test
     void aFloodIsBoundedAndHidesNoProof() throws Exception {
         ReloadRun run =
                 run(
