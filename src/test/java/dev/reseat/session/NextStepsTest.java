@@ -292,6 +292,32 @@ class NextStepsTest {
         assertTrue(next.offers().stream().allMatch(o -> o.before().contains(spare)));
     }
 
+    /// A neighbor that couldn't initialize either would respond just the same.
+    @Test
+    void aNeighborThatRespondsAfterARestartIsStillSparedBesideAMountThatCannotInitialize() {
+        ClusterSnapshot now =
+                Example.snapshot(
+                                Example.VAULT_1_20,
+                                List.of(Example.mount("docs/", "docs", NEW)),
+                                Plans.ROWS)
+                        .withExternal(
+                                Example.known(
+                                        Example.external(
+                                                Example.running("bao-0", "", "docs/", NEW),
+                                                Example.running("bao-0", "team", "near/", NEW))));
+        FakeRuns runs = FakeRuns.willing();
+        runs.start(
+                Plans.of(now, new ReloadChoice(RELOAD.target(), ReloadScope.LOCAL, Pace.CAREFUL)),
+                _ -> {});
+        runs.sent(0).answered(0, FailureRig.failed("docs/")).seen(0, 0, NEW).closed();
+
+        NextSteps next = Plans.after(RunSeries.of(runs.run()), now);
+
+        assertEquals(new Recommendation.Check(), next.best());
+        ManualStep spare = next.beforeCheck().getLast();
+        assertTrue(spare.text().contains("team/near/"), spare::text);
+    }
+
     /// The last node has started the new version for `docs/`, which then failed in its process.
     private static ReloadRun failedInItsProcess() {
         FakeRuns runs = FakeRuns.willing();

@@ -72,7 +72,10 @@ public record ExposedNeighbors(Set<MountLocation> mounts, Set<MountLocation> bes
                 }
                 // The neighbors that still work have outlived the end of this process.
                 PluginBuild before = mount.before();
-                if (bad && before != null && !run.plan().traits().failed(before)) {
+                if (bad
+                        && before != null
+                        && !run.plan().traits().failed(before)
+                        && !respondsUninitialized(at.cell())) {
                     restarted.add(process(node, mount, before));
                 }
             }
@@ -85,6 +88,13 @@ public record ExposedNeighbors(Set<MountLocation> mounts, Set<MountLocation> bes
                         .filter(h -> !allRead(h.node(), now.snapshot(), series.last()))
                         .map(Holder::mount)
                         .collect(Collectors.toUnmodifiableSet()));
+    }
+
+    /// Beside such a mount, a neighbor that responds may have failed alike, and a client may have got its error.
+    private static boolean respondsUninitialized(Cell cell) {
+        return cell.state() instanceof CellState.Failed(String words)
+                && cell.probe() instanceof Probe.Serves
+                && PluginErrorGuide.mayBePluginsOwn(words);
     }
 
     /// A standby that reports that it couldn't start a program has no such process, whatever its replicated list says.

@@ -506,6 +506,7 @@ final class VerdictSentences {
                 .forEach(r -> other.accept(r.summary() + "."));
         lagging().ifPresent(other);
         failedBeside().ifPresent(other);
+        SilentNeighbors.of(run).ifPresent(other);
         unmounted().ifPresent(other);
         Optional.ofNullable(run.otherMounts().now())
                 .filter(s -> !s.untold().isEmpty() && !plan.stepsDown())
