@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -391,9 +392,11 @@ public final class RaftCluster implements AutoCloseable {
         return node.api().get("sys/leader").body().path("raft_applied_index").asLong(0);
     }
 
-    /// Returns true if most nodes run and are unsealed.
+    /// Returns true if most nodes run and are unsealed. A standby of Vault answers 474 until it has reached a new leader, but it votes.
     public boolean hasQuorum() {
-        return nodes.stream().filter(n -> n.running() && unsealed(n)).count() > nodes.size() / 2;
+        Set<Integer> voting = Set.of(200, 429, 474);
+        return nodes.stream().filter(n -> n.running() && voting.contains(n.api().health())).count()
+                > nodes.size() / 2;
     }
 
     /// Waits until the running nodes are a complete cluster again. Each then answers, on OpenBao for itself, and the active
