@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /// Three or more `bao` or `vault` nodes on loopback with raft storage, each with its own folder, plugin directory and audit file. One key
 /// unseals every node. From OpenBao 2.5 the standbys answer reads themselves and run their own plugin processes. Those of Vault forward
@@ -417,7 +418,26 @@ public final class RaftCluster implements AutoCloseable {
         Await.until(
                 "the active node has heard of all others",
                 LIMIT,
-                () -> api().get("sys/ha-status").data().path("nodes").size() == running.size());
+                () -> {
+                    JsonNode rows = api().get("sys/ha-status").data().path("nodes");
+                    return rows.size() == running.size()
+                            && rows.valueStream().noneMatch(row -> stale(row, running));
+                });
+    }
+
+    /// The row of a restarted node is still listed for a moment, and then missing until the node's first heartbeat.
+    private static boolean stale(JsonNode row, List<ServerNode> running) {
+        JsonNode echo = row.path("last_echo");
+        return echo.isString()
+                && running.stream()
+                        .filter(n ->
+                                n.announced()
+                                        .toString()
+                                        .equals(row.path("api_address").asString("")))
+                        .anyMatch(n ->
+                                n.startedAt()
+                                        .isAfter(
+                                                OffsetDateTime.parse(echo.asString()).toInstant()));
     }
 
     /// Stops all nodes and their plugins.
