@@ -226,6 +226,7 @@ final class StoredJson {
         if (plan instanceof ObjectNode whole) {
             change.of(whole, "connections", MAPPER.createArrayNode());
             change.of(whole, "reporting", MAPPER.valueToTree(Reporting.NONE));
+            change.of(whole, "processes", MAPPER.createArrayNode());
         }
         JsonNode target = plan.path(CHOICE).path("target");
         if (target instanceof ObjectNode move && move.has("connections")) {

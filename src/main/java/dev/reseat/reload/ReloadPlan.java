@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// @param interrupted mounts outside the plan that may share a process with a planned one, and then restart with it
 /// @param checks what the user should read first
 /// @param connections the database connections that it closes, as far as they could be listed
+/// @param processes those that it ends, and that several mounts may share; empty in plans of earlier releases
 public record ReloadPlan(
         RunId id,
         Origin origin,
@@ -37,7 +38,8 @@ public record ReloadPlan(
         List<MountLocation> interrupted,
         List<Check> checks,
         List<PlannedConnection> connections,
-        Reporting reporting) {
+        Reporting reporting,
+        List<SharedProcess> processes) {
     /// The connection from which a plan was made, and the server's traits at that time.
     ///
     /// @param connection the user's name for the connection
@@ -78,6 +80,7 @@ public record ReloadPlan(
         interrupted = List.copyOf(interrupted);
         checks = List.copyOf(checks);
         connections = List.copyOf(connections);
+        processes = List.copyOf(processes);
     }
 
     /// Creates a plan on which no node reports.
@@ -103,7 +106,8 @@ public record ReloadPlan(
                 interrupted,
                 checks,
                 connections,
-                Reporting.NONE);
+                Reporting.NONE,
+                List.of());
     }
 
     /// Creates a plan that closes no database connection.
@@ -137,11 +141,10 @@ public record ReloadPlan(
                         o.clusterId(),
                         o.bastion(),
                         o.nodeAddresses());
-        return with(noted, interrupted, checks);
+        return with(noted, checks);
     }
 
-    public ReloadPlan with(
-            Origin newOrigin, List<MountLocation> newInterrupted, List<Check> newChecks) {
+    public ReloadPlan with(Origin newOrigin, List<Check> newChecks) {
         return new ReloadPlan(
                 id,
                 newOrigin,
@@ -150,10 +153,28 @@ public record ReloadPlan(
                 nodes,
                 steps,
                 leftOut,
-                newInterrupted,
+                interrupted,
                 newChecks,
                 connections,
-                reporting);
+                reporting,
+                processes);
+    }
+
+    /// Returns a copy that ends these processes, and so interrupts their other mounts.
+    public ReloadPlan ending(List<SharedProcess> shared) {
+        return new ReloadPlan(
+                id,
+                origin,
+                choice,
+                mounts,
+                nodes,
+                steps,
+                leftOut,
+                shared.stream().flatMap(p -> p.others().stream()).distinct().sorted().toList(),
+                checks,
+                connections,
+                reporting,
+                shared);
     }
 
     /// Returns a copy that goes on if reports are missing.
@@ -169,7 +190,8 @@ public record ReloadPlan(
                 interrupted,
                 checks,
                 connections,
-                new Reporting(reporting.mode(), reporting.raftIds(), false));
+                new Reporting(reporting.mode(), reporting.raftIds(), false),
+                processes);
     }
 
     /// The indexes of the standbys that are probed after their reports. Only a standby that Reseat has reached has this role.

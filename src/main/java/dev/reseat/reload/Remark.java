@@ -20,7 +20,7 @@ public record Remark(Topic topic, String text) {
         CONNECTIONS,
         /// See `NodeLogs`.
         LOGS,
-        /// Names other mounts that answer although their start has failed.
+        /// Names other mounts that answer although their start has failed, or may have.
         HALF_STARTED,
         /// Repeats a check of the plan. See [Check#lasts()].
         LASTING

@@ -10,6 +10,7 @@ import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.AttentionNeeded;
+import dev.reseat.reload.verdict.ReloadResults;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.snapshot.Assessment;
 import java.util.List;
@@ -60,6 +61,7 @@ public record CheckedRun(RunSeries series, List<ReloadEvent> check, Assessment n
         return run.verdict().isPresent()
                 && (!done(run)
                         || !run.otherMounts().halfStarted().isEmpty()
+                        || !ReloadResults.of(run).doubted().isEmpty()
                         || !session.series(run).earlier().isEmpty());
     }
 

@@ -112,7 +112,7 @@ final class ManualSteps {
 
     private static ManualStep reloadThere(List<MountLocation> mounts) {
         String text =
-                "Remove the cause, then reload what has failed in the namespace %s: %s."
+                "Remove the cause, then reload these mounts in the namespace %s: %s."
                         .formatted(
                                 mounts.getFirst().namespace().label(),
                                 Plurals.some(mounts.stream().map(m -> m.path().value()).toList()));
@@ -178,6 +178,15 @@ final class ManualSteps {
                 Kind.REMOVE_CAUSE,
                 "Fix what made the start of %s fail on %s: %s"
                         .formatted(Plurals.some(mounts), named(nodes), error));
+    }
+
+    /// Warns of a reload that is the only way to tell whether mounts have failed.
+    ManualStep beforeReloadOfDoubted(ReloadPlan plan) {
+        List<String> mounts = plan.mounts().stream().map(m -> m.path().value()).toList();
+        return new ManualStep(
+                Kind.REMOVE_CAUSE,
+                "Remove the cause of the failure, then reload %s. Until then, a reload could break a mount that works."
+                        .formatted(Plurals.some(mounts)));
     }
 
     /// Returns true if the logged cause rules out that a reload of this build helps.

@@ -212,6 +212,10 @@ final class NextStepPlanner {
                 first.add(spare(neighbors));
                 warnings.add(first.getLast());
             }
+            if (step.kind() == Kind.HEAL && Repair.endangersDoubted(plan, series, now)) {
+                harmful.add(step);
+                first.add(manualSteps.beforeReloadOfDoubted(plan));
+            }
             Optional<FailedReload> spread = Repair.spreadBy(plan, now, series::caused);
             spread.ifPresent(failure -> first.add(repairFirst(failure)));
             boolean blind =

@@ -233,7 +233,6 @@ public final class Session {
                 ? withAgent(plan)
                 : plan.with(
                         plan.origin(),
-                        plan.interrupted(),
                         List.of(
                                 new Check(
                                         Check.Level.STOP,
@@ -252,9 +251,7 @@ public final class Session {
                         Check.Code.AGENT_MAY_REPEAT,
                         "An agent or proxy stands in between. It may repeat a request that fails, and hide the server’s error. Setting retry { num_retries = -1 } in its vault block prevents that.");
         return plan.with(
-                plan.origin(),
-                plan.interrupted(),
-                Stream.concat(plan.checks().stream(), Stream.of(repeats)).toList());
+                plan.origin(), Stream.concat(plan.checks().stream(), Stream.of(repeats)).toList());
     }
 
     /// Asks the nodes of a draft for its programs. Changes nothing there. Blocks.

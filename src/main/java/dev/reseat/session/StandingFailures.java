@@ -79,6 +79,7 @@ final class StandingFailures {
                             known.old(),
                             known.past(),
                             known.unanswered(),
+                            known.doubts(),
                             "Reseat can’t tell whether a reload has failed, because the history can’t be read. "
                                     + e.getMessage(),
                             known.unreadNote());
@@ -88,6 +89,7 @@ final class StandingFailures {
         List<FailedReload> old = new ArrayList<>();
         List<FailedReload> past = new ArrayList<>(memory.past());
         List<FailedReload> unanswered = new ArrayList<>();
+        List<FailedReload> doubts = new ArrayList<>();
         List<FailedReload> open = memory.open();
         if (!open.isEmpty()) {
             FailureEvidence shown = new FailureEvidence(snapshot);
@@ -100,6 +102,8 @@ final class StandingFailures {
                     past.add(f);
                 } else if (f.unanswered()) {
                     unanswered.add(f);
+                } else if (f.doubted()) {
+                    (stands(f) ? doubts : past).add(f);
                 } else {
                     (stands(f) ? standing : old).add(f);
                 }
@@ -112,6 +116,7 @@ final class StandingFailures {
                         old,
                         past,
                         unanswered,
+                        doubts,
                         memory.unreadSince(clock.instant().minus(FailedReload.RECENT)),
                         memory.unreadSince(Instant.MIN));
     }

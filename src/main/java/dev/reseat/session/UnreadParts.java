@@ -16,6 +16,7 @@ import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.FailedReloads;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.ServerTraits;
@@ -50,6 +51,7 @@ final class UnreadParts {
         otherLists();
         connections();
         lostAnswers();
+        doubts();
         remounted();
         if (!now.failures().unread().isEmpty()) {
             found.add(new Gap(Open.FAILED_RELOADS, now.failures().unread()));
@@ -189,6 +191,13 @@ final class UnreadParts {
                             "The history has no answer to the reload of %s, so a failed initialization would be unseen. Reload again to be sure."
                                     .formatted(Plurals.some(mounts)),
                             true));
+        }
+    }
+
+    private void doubts() {
+        List<String> mounts = now.failures().doubted(snapshot.namespace());
+        if (!mounts.isEmpty()) {
+            found.add(new Gap(Open.FAILED_RELOADS, FailedReloads.doubt(mounts)));
         }
     }
 

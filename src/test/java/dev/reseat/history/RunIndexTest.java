@@ -200,7 +200,6 @@ class RunIndexTest {
                         clusterId,
                         "",
                         List.of()),
-                plan.interrupted(),
                 plan.checks());
     }
 }

@@ -18,6 +18,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
 import dev.reseat.reload.Remark;
+import dev.reseat.reload.SharedProcess;
 import dev.reseat.reload.Stop;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.state.RulesVersion;
@@ -32,6 +33,7 @@ import dev.reseat.vault.answer.TestResult;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.FailedReload;
 import java.io.InputStream;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -68,6 +70,25 @@ class StoredJsonTest {
                 p.steps(),
                 p.interrupted(),
                 p.checks());
+    }
+
+    private static ReloadPlan sharing() {
+        FailedReload.At node =
+                new FailedReload.At(
+                        "bao-1", new NodeAddress("https://bao-1.example.com:8200"), true);
+        return Samples.plan()
+                .ending(
+                        List.of(
+                                new SharedProcess(
+                                        PluginType.SECRET,
+                                        "hello",
+                                        "v1.0.0",
+                                        List.of(
+                                                new MountLocation(
+                                                        Namespace.ROOT, MountPath.secret("far"))),
+                                        List.of(
+                                                new SharedProcess.Failure(
+                                                        node, "schema 2 needs a migration")))));
     }
 
     @Test
@@ -127,7 +148,7 @@ class StoredJsonTest {
     void everyRecordThatCanBeStoredHasASampleAndComesBackEqual() throws Exception {
         Set<Class<?>> sampled = new HashSet<>();
         List<ReloadPlan> plans =
-                new ArrayList<>(List.of(Samples.plan(), byPlugin(), told(), inPods()));
+                new ArrayList<>(List.of(Samples.plan(), byPlugin(), told(), inPods(), sharing()));
         plans.addAll(Samples.cures());
         for (ReloadPlan plan : plans) {
             classesIn(plan, sampled);
@@ -362,7 +383,7 @@ class StoredJsonTest {
     void aCheckWithTheCodeOfANewerReleaseStillOpensAndStillFails() {
         ReloadPlan p = Samples.plan();
         Check fails = new Check(Check.Level.WARNING, Check.Code.FAILS_ON_NODE, "It fails.");
-        String json = StoredJson.of(p.with(p.origin(), p.interrupted(), List.of(fails)));
+        String json = StoredJson.of(p.with(p.origin(), List.of(fails)));
 
         Check read = StoredJson.plan(json.replace("FAILS_ON_NODE", "NEWER")).checks().getFirst();
 
@@ -418,7 +439,6 @@ class StoredJsonTest {
                         "cluster-id",
                         "jump",
                         List.of()),
-                p.interrupted(),
                 p.checks());
     }
 }

@@ -258,6 +258,8 @@ class AdviceFromMemoryTest {
 
     @Test
     void aRunThatCannotBeReadMayBeTheFailureOfTheEarlierVersion() throws JournalException {
+        rig.remove("crm/");
+        rig.remove("payroll/");
         rig.runs("billing/", Plans.NEW);
         retreat(RecordedCalls.LOST);
         ReloadRun run = retreat(RecordedCalls.LOST);

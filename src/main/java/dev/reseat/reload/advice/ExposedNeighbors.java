@@ -5,6 +5,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.state.Cell;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.StepFacts.FormerError;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Part;
@@ -20,6 +21,7 @@ import dev.reseat.vault.traits.ServerTraits;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -58,25 +60,35 @@ public record ExposedNeighbors(Set<MountLocation> mounts, Set<MountLocation> bes
                                                 && !run.activeChanged()));
                 PluginProcess joined =
                         process(node, mount, ReloadPlan.starts(run.plan().choice(), mount));
-                if (bad) {
-                    failed.add(joined);
-                    culprits.add(run.plan().locate(mount));
-                    // A lost answer is too little reason to fear for mounts that nobody has seen.
-                    boolean lost = !state.bad() && run.errorBeforeFailover(at.place()).isEmpty();
-                    if (!lost && mayHold(joined, at.cell(), run.plan().traits())) {
-                        holders.add(new Holder(run.plan().locate(mount), at.node().name(), joined));
+                if (!bad) {
+                    if (state instanceof CellState.Verified
+                            || state instanceof CellState.Unverified) {
+                        restarted.add(joined);
                     }
-                } else if (state instanceof CellState.Verified
-                        || state instanceof CellState.Unverified) {
-                    restarted.add(joined);
+                    continue;
                 }
-                // The neighbors that still work have outlived the end of this process.
-                PluginBuild before = mount.before();
-                if (bad
-                        && before != null
-                        && !run.plan().traits().failed(before)
-                        && !respondsUninitialized(at.cell())) {
-                    restarted.add(process(node, mount, before));
+                culprits.add(run.plan().locate(mount));
+                Optional<PluginProcess> ended =
+                        Optional.ofNullable(mount.before())
+                                .filter(before -> !run.plan().traits().failed(before))
+                                .map(before -> process(node, mount, before));
+                Optional<String> error = error(run, at);
+                if (error.isEmpty()) {
+                    // A lost answer counts only for a new process, and only for neighbors that were
+                    // seen.
+                    if (!ended.equals(Optional.of(joined))) {
+                        failed.add(joined);
+                    }
+                    continue;
+                }
+                failed.add(joined);
+                if (mayHold(joined, at.cell(), run.plan().traits())) {
+                    holders.add(new Holder(run.plan().locate(mount), at.node().name(), joined));
+                }
+                // The neighbors that still work have outlived the end of this process. But one that
+                // can't initialize responds too.
+                if (!PluginErrorGuide.mayBePluginsOwn(error.get())) {
+                    ended.ifPresent(restarted::add);
                 }
             }
         }
@@ -90,11 +102,12 @@ public record ExposedNeighbors(Set<MountLocation> mounts, Set<MountLocation> bes
                         .collect(Collectors.toUnmodifiableSet()));
     }
 
-    /// Beside such a mount, a neighbor that responds may have failed alike, and a client may have got its error.
-    private static boolean respondsUninitialized(Cell cell) {
-        return cell.state() instanceof CellState.Failed(String words)
-                && cell.probe() instanceof Probe.Serves
-                && PluginErrorGuide.mayBePluginsOwn(words);
+    /// Finds the words with which a mount has failed. Empty after a lost answer.
+    private static Optional<String> error(ReloadRun run, ReloadRun.Placed at) {
+        CellState state = at.cell().state();
+        return state.bad()
+                ? Optional.of(state.detail())
+                : run.errorBeforeFailover(at.place()).map(FormerError::words);
     }
 
     /// A standby that reports that it couldn't start a program has no such process, whatever its replicated list says.

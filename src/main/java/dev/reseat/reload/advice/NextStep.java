@@ -308,10 +308,19 @@ public record NextStep(
                             List.of(),
                             null));
         }
-        // Other repairs come first, because they restart the same process.
+        List<NextStep> back = new ArrayList<>();
+        goBack(back, series, now);
+        List<NextStep> rest = new ArrayList<>();
+        continueRest(rest, series, now);
+        boolean unfinished = !rest.isEmpty() || (series.wentBack() && !back.isEmpty());
+        // Other repairs come first, because they restart the same process. So does the rest of a
+        // plan.
         healNext(steps, now, open.stream().filter(FailedReload::halfStarted));
-        goBack(steps, series, now);
-        continueRest(steps, series, now);
+        if (steps.isEmpty() && !unfinished) {
+            healDoubted(open, run, now).ifPresent(steps::add);
+        }
+        steps.addAll(back);
+        steps.addAll(rest);
         List<PlannedMount> moved = steps.isEmpty() ? List.of() : WayBack.moved(series);
         Set<MountPath> down = Set.copyOf(down(run, _ -> true));
         return steps.stream().map(s -> s.following(moved, down)).toList();
@@ -480,6 +489,23 @@ public record NextStep(
                             .toList();
             heal(steps, PlannedNode.of(node), mounts);
         }
+    }
+
+    /// Reloads all doubted mounts in one step, because a doubt doesn't keep a series going.
+    private static Optional<NextStep> healDoubted(
+            List<FailedReload> open, ReloadRun run, Assessment now) {
+        List<NextStep> each = new ArrayList<>();
+        healNext(each, now, open.stream().filter(FailedReload::doubted));
+        List<MountPath> mounts =
+                each.stream().flatMap(s -> s.mounts().stream()).distinct().sorted().toList();
+        if (mounts.isEmpty()) {
+            return Optional.empty();
+        }
+        List<PlannedNode> nodes = each.stream().flatMap(s -> s.nodes().stream()).toList();
+        return Optional.of(
+                run.plan().reporting().applies()
+                        ? new NextStep(Kind.HEAL, mounts, ReloadScope.GLOBAL, List.of(), null)
+                        : new NextStep(Kind.HEAL, mounts, ReloadScope.LOCAL, nodes, null));
     }
 
     private static boolean isReloadable(MountPath path, Assessment now) {

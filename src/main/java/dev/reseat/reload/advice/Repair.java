@@ -42,16 +42,15 @@ public final class Repair {
             return Optional.empty();
         }
         Set<MountLocation> failed =
-                open.stream().map(FailedReload::mount).collect(Collectors.toSet());
+                open.stream()
+                        .filter(f -> !f.doubted())
+                        .map(FailedReload::mount)
+                        .collect(Collectors.toSet());
         Set<Start> onWorking =
                 plan.mounts().stream()
                         .filter(m -> m.external() && !failed.contains(plan.locate(m)))
                         .filter(m -> now.mount(m.path()).filter(Assessed::down).isEmpty())
-                        .map(m ->
-                                new Start(
-                                        m.path().type(),
-                                        m.plugin(),
-                                        ReloadPlan.starts(plan.choice(), m)))
+                        .map(m -> Start.of(plan, m))
                         .collect(Collectors.toCollection(HashSet::new));
         // A move stops at the first connection that fails, but a reload closes all of an engine.
         for (PlannedConnection c : plan.connections()) {
@@ -68,6 +67,23 @@ public final class Repair {
         return open.stream()
                 .filter(f -> onWorking.stream().anyMatch(start -> start.isOf(f)))
                 .findFirst();
+    }
+
+    /// Returns true if a plan reloads a doubted mount, which may work, with a build that may not have succeeded since it failed.
+    public static boolean endangersDoubted(ReloadPlan plan, RunSeries series, Assessment now) {
+        Set<MountLocation> doubted =
+                series.open(now)
+                        .filter(FailedReload::doubted)
+                        .map(FailedReload::mount)
+                        .collect(Collectors.toSet());
+        List<PlannedMount> mounts =
+                plan.mounts().stream().filter(m -> doubted.contains(plan.locate(m))).toList();
+        FailedReloads known = now.failures();
+        return mounts.stream().anyMatch(m -> m.changes() || !known.unread().isEmpty())
+                || mounts.stream()
+                        .map(m -> Start.of(plan, m))
+                        .distinct()
+                        .anyMatch(start -> known.ever().anyMatch(start::isOf));
     }
 
     /// Finds a failure that a plan may repeat, because it starts the same build on the same mount or connection.
@@ -106,6 +122,11 @@ public final class Repair {
     }
 
     private record Start(PluginType type, String plugin, PluginBuild build) {
+        static Start of(ReloadPlan plan, PlannedMount mount) {
+            return new Start(
+                    mount.path().type(), mount.plugin(), ReloadPlan.starts(plan.choice(), mount));
+        }
+
         boolean isOf(FailedReload failure) {
             return type == failure.type()
                     && plugin.equals(failure.plugin())

@@ -151,7 +151,7 @@ public record RunSeries(List<ReloadRun> runs) {
 
     private boolean leftWork() {
         Ledger alone = Ledger.of(runs.toArray(ReloadRun[]::new));
-        return alone.open().stream().anyMatch(f -> isHere(f.mount()))
+        return alone.open().stream().anyMatch(f -> isHere(f.mount()) && !f.doubted())
                 || runs.stream()
                         .anyMatch(r -> stillPending(r).stream().anyMatch(m -> !m.isEmpty()));
     }
@@ -311,7 +311,7 @@ public record RunSeries(List<ReloadRun> runs) {
         // The failures in namespaces that aren't below this one are listed as past.
         Stream<MountLocation> remembered =
                 Stream.concat(open(now), now.failures().past().stream().filter(this::caused))
-                        .filter(f -> f.halfStarted() || down.contains(f.mount()))
+                        .filter(f -> f.halfStarted() || f.doubted() || down.contains(f.mount()))
                         .map(FailedReload::mount);
         return Stream.concat(damaged, remembered).filter(m -> !isHere(m)).distinct().toList();
     }
@@ -377,7 +377,7 @@ public record RunSeries(List<ReloadRun> runs) {
         return Stream.concat(
                         current().stream(), runs.stream().filter(r -> goesBackAlike(r, last())))
                 .filter(r -> !isLast(r))
-                .flatMap(r -> Stream.concat(spots(r, _ -> true).stream(), unseen(r)))
+                .flatMap(r -> Stream.concat(spots(r, f -> !f.doubted()).stream(), unseen(r)))
                 .anyMatch(now::contains);
     }
 

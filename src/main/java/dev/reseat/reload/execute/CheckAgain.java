@@ -78,7 +78,7 @@ public final class CheckAgain {
             Cluster cluster, EventRecorder recorder, RunClock clock, List<FailedReload> failed) {
         this.failed =
                 failed.stream()
-                        .filter(f -> !f.unanswered() && !f.ofConnection())
+                        .filter(f -> !f.unanswered() && !f.doubted() && !f.ofConnection())
                         .collect(Collectors.groupingBy(FailedReload::mount));
         this.cluster = cluster;
         this.recorder = recorder;

@@ -148,9 +148,9 @@ public final class Planner {
                         List.of(),
                         List.of(),
                         connections,
-                        new ReportChecks(snapshot, nodes).reporting(choice.scope()));
-        ReloadPlan located =
-                bare.with(bare.origin(), SharedProcesses.neighbors(assessment, bare), List.of());
+                        new ReportChecks(snapshot, nodes).reporting(choice.scope()),
+                        List.of());
+        ReloadPlan located = bare.ending(SharedProcesses.of(assessment, bare));
         List<Check> checks =
                 connection.readOnly()
                         ? List.of(
@@ -165,7 +165,7 @@ public final class Planner {
                                         evidence.apply(located),
                                         failures)
                                 .all();
-        return located.with(located.origin(), located.interrupted(), checks);
+        return located.with(located.origin(), checks);
     }
 
     private static boolean canBeListed(

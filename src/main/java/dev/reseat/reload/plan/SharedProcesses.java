@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toSet;
 
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.SharedProcess;
 import dev.reseat.reload.Step;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
@@ -15,13 +16,17 @@ import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.ExternalMounts.Row;
+import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.ServerTraits.AfterFailure;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/// Finds mounts outside a plan that may share a plugin process with a planned one, in any namespace.
+/// Finds the plugin processes that a planned mount may share with others, in any namespace.
 ///
 /// Compares names and versions, not builds. Mount tables show an empty or old sha256 after a failed reload. They also do
 /// after a neighbor has moved to another binary of the same version.
@@ -43,8 +48,9 @@ public final class SharedProcesses {
         this.planned = plan.mounts().stream().map(PlannedMount::path).collect(toSet());
     }
 
-    static List<MountLocation> neighbors(Assessment assessment, ReloadPlan plan) {
-        return new SharedProcesses(assessment, plan).neighbors();
+    static List<SharedProcess> of(Assessment assessment, ReloadPlan plan) {
+        List<FailedReload> standing = assessment.failures().standing();
+        return new SharedProcesses(assessment, plan).ended().map(p -> p.after(standing)).toList();
     }
 
     /// Returns true if the canary keeps its version, and so restarts a process that later mounts of the plan may share.
@@ -108,16 +114,35 @@ public final class SharedProcesses {
                 && planned.contains(row.mount().path());
     }
 
-    /// Mounts of the version that a planned mount leaves. The process that it joins keeps running, and so does an older
+    /// Finds the versions that a planned mount leaves. The process that it joins keeps running, and so does an older
     /// binary of that version (seen on OpenBao 2.6.1 and 2.7.2).
-    private List<MountLocation> neighbors() {
+    private Stream<SharedProcess> ended() {
         Set<PluginProcess> stopped =
                 rows.stream().filter(this::inside).map(PluginProcess::of).collect(toSet());
-        return rows.stream()
-                .filter(r -> !inside(r) && stopped.contains(PluginProcess.of(r)))
-                .map(Row::mount)
-                .distinct()
-                .sorted()
-                .toList();
+        Map<List<Object>, List<Row>> byVersion = new LinkedHashMap<>();
+        for (Row r : rows) {
+            PluginProcess p = PluginProcess.of(r);
+            if (stopped.contains(p)) {
+                byVersion
+                        .computeIfAbsent(
+                                List.of(p.type(), p.plugin(), p.version()), _ -> new ArrayList<>())
+                        .add(r);
+            }
+        }
+        return byVersion.values().stream()
+                .filter(members -> members.stream().map(Row::mount).distinct().count() > 1)
+                .map(this::shared);
+    }
+
+    private SharedProcess shared(List<Row> members) {
+        PluginProcess p = PluginProcess.of(members.getFirst());
+        List<MountLocation> others =
+                members.stream()
+                        .filter(r -> !inside(r))
+                        .map(Row::mount)
+                        .distinct()
+                        .sorted()
+                        .toList();
+        return new SharedProcess(p.type(), p.plugin(), p.version(), others, List.of());
     }
 }

@@ -188,12 +188,23 @@ public record ReloadResults(
     private void addNeighbors(ReloadRun run) {
         Set<MountLocation> reloaded =
                 succeeded.stream().map(Success::mount).collect(Collectors.toSet());
+        List<DownMount> silent = SilentNeighbors.of(run, failed, succeeded);
         run.otherMounts().down().stream()
                 .filter(d -> !Probe.Down.tainted(d.words()))
                 .forEach(d -> failed.add(neighbor(run, d, Sign.DOWN)));
         run.otherMounts().halfStarted().stream()
                 .filter(d -> !reloaded.contains(d.mount()))
                 .forEach(d -> failed.add(neighbor(run, d, Sign.NAMED)));
+        silent.forEach(d -> failed.add(neighbor(run, d, Sign.SUSPECTED)));
+    }
+
+    /// Lists the neighbors that may have failed unseen.
+    public List<MountLocation> doubted() {
+        return failed.stream()
+                .filter(FailedReload::doubted)
+                .map(FailedReload::mount)
+                .distinct()
+                .toList();
     }
 
     private static FailedReload neighbor(ReloadRun run, DownMount down, Sign sign) {

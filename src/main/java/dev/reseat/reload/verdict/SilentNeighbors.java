@@ -1,62 +1,116 @@
 package dev.reseat.reload.verdict;
 
 import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.SharedProcess;
+import dev.reseat.reload.SharedProcess.Failure;
 import dev.reseat.reload.state.ReloadRun;
-import dev.reseat.text.Plurals;
+import dev.reseat.reload.state.ReloadRun.Placed;
+import dev.reseat.reload.verdict.ReloadResults.Success;
 import dev.reseat.vault.PluginErrorGuide;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.FailedReload;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Names the neighbors that respond after a restart of their process, in which a planned mount has failed. Only the first request
-/// to a mount gets the error of its start, and a client can be faster than Reseat.
+/// Finds the mounts that a run has restarted with a version that can't initialize, and of which no error is known. Only the first
+/// request to such a mount gets the error of its start, and a client can be faster than Reseat. Pure.
 final class SilentNeighbors {
-    private SilentNeighbors() {}
+    private final ReloadRun run;
+    private final List<FailedReload> failed;
+    private final Set<MountLocation> reloaded;
 
-    static Optional<String> of(ReloadRun run) {
-        ReloadPlan plan = run.plan();
-        Set<MountLocation> told =
-                Stream.concat(
-                                run.otherMounts().down().stream(),
-                                run.otherMounts().halfStarted().stream())
-                        .map(DownMount::mount)
-                        .collect(Collectors.toSet());
-        List<String> silent =
-                plan.interrupted().stream()
-                        .filter(m -> !told.contains(m))
-                        .map(m -> m.seenFrom(plan.origin().namespace()))
-                        .toList();
-        if (silent.isEmpty() || !failedInRestartedProcess(run)) {
-            return Optional.empty();
+    /// The mounts that need no further mention at a node.
+    private final Set<DownMount.Key> told = new HashSet<>();
+
+    private final List<DownMount> found = new ArrayList<>();
+
+    private SilentNeighbors(ReloadRun run, List<FailedReload> failed, List<Success> succeeded) {
+        this.run = run;
+        this.failed = failed;
+        this.reloaded = succeeded.stream().map(Success::mount).collect(Collectors.toSet());
+        run.otherMounts().down().forEach(d -> told.add(d.key()));
+        run.otherMounts().halfStarted().forEach(d -> told.add(d.key()));
+    }
+
+    /// Lists them with the error of that version.
+    ///
+    /// @param failed the failures of the run's own mounts
+    static List<DownMount> of(ReloadRun run, List<FailedReload> failed, List<Success> succeeded) {
+        SilentNeighbors neighbors = new SilentNeighbors(run, failed, succeeded);
+        run.plan().processes().forEach(neighbors::add);
+        return neighbors.found;
+    }
+
+    private void add(SharedProcess process) {
+        for (Failure failure : failures(process)) {
+            run.nodes().stream()
+                    .filter(n -> failure.node().covers(n.name(), n.asked()))
+                    .findFirst()
+                    // A node that has stopped starts all of its mounts anew.
+                    .filter(n -> !run.hasStopped(n.name()))
+                    .ifPresent(n -> add(process, n, failure.words()));
         }
-        return Optional.of(
-                "%s may share the failed mount’s process, and may have failed unseen. Once the cause is gone, reload %s too."
-                        .formatted(Plurals.some(silent), silent.size() == 1 ? "it" : "them"));
     }
 
-    /// A mount that moves to another version fails in another process than that of its neighbors.
-    private static boolean failedInRestartedProcess(ReloadRun run) {
-        ReloadPlan plan = run.plan();
-        Set<MountLocation> staying =
-                plan.mounts().stream()
-                        .filter(m -> keepsVersion(plan, m))
-                        .map(plan::locate)
-                        .collect(Collectors.toSet());
-        return ReloadResults.of(run).failed().stream()
-                .filter(f -> staying.contains(f.mount()) && !f.ofConnection())
-                .filter(f -> !f.unanswered() && !f.suspected())
-                .map(FailedReload::words)
-                .anyMatch(PluginErrorGuide::mayBePluginsOwn);
+    private void add(SharedProcess process, PlannedNode node, String words) {
+        List<Placed> members =
+                run.placedCells().filter(p -> p.node().equals(node) && ran(process, p)).toList();
+        if (members.stream().anyMatch(p -> run.touched(p.place()))) {
+            Stream<MountLocation> waiting =
+                    members.stream()
+                            .filter(p -> !run.touched(p.place()))
+                            .map(p -> run.plan().locate(p.mount()));
+            Stream.concat(waiting, process.others().stream())
+                    .map(mount -> new DownMount(mount, node.name(), words))
+                    .filter(d -> told.add(d.key()))
+                    .forEach(found::add);
+        }
     }
 
-    private static boolean keepsVersion(ReloadPlan plan, PlannedMount mount) {
-        String starts = ReloadPlan.starts(plan.choice(), mount).version();
-        return mount.ran().filter(build -> build.version().equals(starts)).isPresent();
+    private boolean ran(SharedProcess process, Placed p) {
+        return Optional.ofNullable(p.cell().before())
+                .or(p.mount()::ran)
+                .filter(build -> !run.plan().traits().failed(build))
+                .filter(build -> process.holds(p.mount(), build))
+                .isPresent();
+    }
+
+    /// Lists the run's own failures of a version, and the earlier ones unless the run has started it well.
+    private List<Failure> failures(SharedProcess process) {
+        List<Failure> all = new ArrayList<>(process.after(failed).failures());
+        // A mount that stays dead only says that it has no backend. The answer has the cause.
+        failed.stream()
+                .filter(f -> process.hasFailed(f) && Probe.Down.noBackend(f.words()))
+                .map(FailedReload::node)
+                .distinct()
+                .forEach(node -> ownError().ifPresent(words -> all.add(new Failure(node, words))));
+        if (run.plan().mounts().stream().noneMatch(m -> startedWell(process, m))) {
+            all.addAll(process.failures());
+        }
+        return all;
+    }
+
+    private Optional<String> ownError() {
+        return run.plan().steps().stream()
+                .flatMap(step -> run.answer(step.number()).stream())
+                .flatMap(a -> a instanceof Answer.Failed f ? Stream.of(f.words()) : Stream.empty())
+                .filter(PluginErrorGuide::mayBePluginsOwn)
+                .findFirst();
+    }
+
+    private boolean startedWell(SharedProcess process, PlannedMount mount) {
+        PluginBuild started = ReloadPlan.starts(run.plan().choice(), mount);
+        return process.holds(mount, started) && reloaded.contains(run.plan().locate(mount));
     }
 }

@@ -25,6 +25,7 @@ import dev.reseat.text.Plurals;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.FailedReloads;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -506,7 +507,7 @@ final class VerdictSentences {
                 .forEach(r -> other.accept(r.summary() + "."));
         lagging().ifPresent(other);
         failedBeside().ifPresent(other);
-        SilentNeighbors.of(run).ifPresent(other);
+        doubted().ifPresent(text -> lines.add(new Remark(Topic.HALF_STARTED, text)));
         unmounted().ifPresent(other);
         Optional.ofNullable(run.otherMounts().now())
                 .filter(s -> !s.untold().isEmpty() && !plan.stepsDown())
@@ -537,6 +538,14 @@ final class VerdictSentences {
             run.lasting().forEach(check -> lines.add(new Remark(Topic.LASTING, check.text())));
         }
         return lines;
+    }
+
+    private Optional<String> doubted() {
+        List<String> mounts =
+                ReloadResults.of(run).doubted().stream()
+                        .map(m -> m.seenFrom(plan.origin().namespace()))
+                        .toList();
+        return mounts.isEmpty() ? Optional.empty() : Optional.of(FailedReloads.doubt(mounts));
     }
 
     /// Names the standbys that answer for themselves, and have yet to do the reload.

@@ -5,6 +5,7 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.FailedReloads;
 import dev.reseat.vault.snapshot.Raft;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,6 +69,18 @@ public final class ClusterNotices {
                         Messages.text("notice.failed", mount, now.failed() - 1),
                         Messages.text("notice.failed.about", newest.when(), newest.words()),
                         Tone.DANGER));
+    }
+
+    /// Tells of the mounts that may have failed unseen.
+    public static Optional<Notice> doubted(Assessment now) {
+        List<String> mounts = now.failures().doubted(now.snapshot().namespace());
+        return mounts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Notice(
+                                Messages.text("notice.doubted", mounts.size()),
+                                FailedReloads.doubt(mounts),
+                                Tone.ATTENTION));
     }
 
     private static boolean isDown(FailedReload failure, Assessment now) {

@@ -193,8 +193,10 @@ final class Banners {
                         .filter(why ->
                                 !why.isEmpty() && background.unreadableProperty().get().isEmpty())
                         .map(why -> new Notice(why, "", Tone.ATTENTION));
-        return Stream.concat(
-                runShown ? Stream.empty() : ClusterNotices.failed(now).stream(), unread);
+        Stream<Notice> failed =
+                Stream.concat(
+                        ClusterNotices.failed(now).stream(), ClusterNotices.doubted(now).stream());
+        return Stream.concat(runShown ? Stream.empty() : failed, unread);
     }
 
     private Card answer(Notice notice) {

@@ -174,6 +174,11 @@ public record FailedReload(
         return ofNeighbor() && sign == Sign.NAMED && !ofConnection();
     }
 
+    /// Returns true for a neighbor that responds, but may have restarted with a version that can't initialize.
+    public boolean doubted() {
+        return ofNeighbor() && suspected() && !ofConnection();
+    }
+
     public boolean ofConnection() {
         return !connection.isEmpty();
     }

@@ -1,9 +1,12 @@
 package dev.reseat.vault.snapshot;
 
 import dev.reseat.text.Plurals;
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountLocation;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The failed reloads of one cluster that this computer's history knows. Each list has the newest first.
@@ -12,6 +15,7 @@ import java.util.stream.Stream;
 /// @param old failures that are only notes: they are older than [FailedReload#RECENT], or the mount has started again since
 /// @param past failures that say nothing about a mount here any more, although their version hasn't been reloaded there since
 /// @param unanswered reloads whose answer was lost, and that no other one has followed
+/// @param doubts recent ones about neighbors that may have failed unseen, since which nothing has changed
 /// @param unread why failures may be missing, as a sentence; empty if none is
 /// @param unreadNote the same for failures of any age, which may only be notes
 public record FailedReloads(
@@ -19,21 +23,44 @@ public record FailedReloads(
         List<FailedReload> old,
         List<FailedReload> past,
         List<FailedReload> unanswered,
+        List<FailedReload> doubts,
         String unread,
         String unreadNote) {
     public static final FailedReloads NONE =
-            new FailedReloads(List.of(), List.of(), List.of(), List.of(), "", "");
+            new FailedReloads(List.of(), List.of(), List.of(), List.of(), List.of(), "", "");
 
     public FailedReloads {
         standing = List.copyOf(standing);
         old = List.copyOf(old);
         past = List.copyOf(past);
         unanswered = List.copyOf(unanswered);
+        doubts = List.copyOf(doubts);
     }
 
-    /// Returns the reloads that no success has followed: standing failures, notes, and lost answers.
+    /// Returns the reloads that no success has followed: standing failures, notes, lost answers and doubts.
     public Stream<FailedReload> open() {
-        return Stream.of(standing, old, unanswered).flatMap(List::stream);
+        return Stream.of(standing, old, unanswered, doubts).flatMap(List::stream);
+    }
+
+    /// Names the mounts that are only doubted.
+    ///
+    /// @param here the namespace from which the user looks
+    public List<String> doubted(Namespace here) {
+        Set<MountLocation> failed =
+                standing.stream().map(FailedReload::mount).collect(Collectors.toSet());
+        return doubts.stream()
+                .map(FailedReload::mount)
+                .filter(m -> !failed.contains(m))
+                .distinct()
+                .sorted()
+                .map(m -> m.seenFrom(here))
+                .toList();
+    }
+
+    /// Says why some mounts are doubted, and what ends that.
+    public static String doubt(List<String> mounts) {
+        return "%s may have restarted with a version that has failed. A failed start could be unseen, so reload %s once the cause is gone."
+                .formatted(Plurals.some(mounts), mounts.size() == 1 ? "it" : "them");
     }
 
     /// Returns the failures whose build hasn't succeeded there since, whatever runs there now.
@@ -67,6 +94,7 @@ public record FailedReloads(
                 old,
                 past,
                 unanswered,
+                doubts,
                 unread,
                 unreadNote);
     }

@@ -11,7 +11,6 @@ import static dev.reseat.reload.SimulatedRun.global;
 import static dev.reseat.reload.SimulatedRun.word;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -216,33 +215,6 @@ class RunnerDamageTest {
                 run.otherMounts().halfStarted().stream().map(d -> d.mount()).toList());
         String told = requireNonNull(run.otherMounts().now()).untold().getFirst();
         assertTrue(told.startsWith("near/ on bao-0 answers, but its start failed: "), told);
-    }
-
-    private String afterFailureBesideNeighbor(ScriptedCluster cluster, ReloadPlan plan)
-            throws Exception {
-        String cause = "no migration";
-        Answer failed = new Answer.Failed(500, cause, List.of(new Answer.Item("docs-0/", cause)));
-        return stage.run(cluster.answers(failed), plan).verdict().orElseThrow().beside();
-    }
-
-    @Test
-    void aNeighborThatRespondsMayHaveFailedWithTheMountWhoseProcessItShares() throws Exception {
-        ReloadPlan plan =
-                withNeighbor(Plans.sameBinary(BAO_2_6, ReloadScope.LOCAL, Pace.CAREFUL, 1));
-
-        String beside =
-                afterFailureBesideNeighbor(stage.cluster(plan).reads((_, _, _) -> SAME), plan);
-
-        assertTrue(beside.contains("near/ may share the failed mount’s process"), beside);
-    }
-
-    @Test
-    void aFailureOfAnotherVersionCastsNoDoubtOnANeighbor() throws Exception {
-        ReloadPlan plan = withNeighbor(Plans.changing(BAO_2_6, ReloadScope.LOCAL, Pace.CAREFUL, 1));
-
-        String beside = afterFailureBesideNeighbor(stage.cluster(plan), plan);
-
-        assertFalse(beside.contains("near/"), beside);
     }
 
     private static ReloadPlan withNeighbor(ReloadPlan p) {

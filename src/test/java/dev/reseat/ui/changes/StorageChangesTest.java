@@ -85,6 +85,7 @@ class StorageChangesTest {
                                 List.of(),
                                 List.of(),
                                 List.of(),
+                                List.of(),
                                 "",
                                 ""));
 

@@ -55,6 +55,39 @@ class FailedReloadPicturesTest {
         return window.show(cluster(Plans.NEW));
     }
 
+    /// `billing/` runs the new version too, and `payroll/` leaves their process after its failure.
+    private static void leaveNeighbor(SampleWindow window) {
+        ClusterSnapshot before = vault(docs("payroll/", Plans.NEW, Plans.OLD));
+        FakeRuns earlier = FakeRuns.willing().at(SampleCluster.READ.minusSeconds(600));
+        earlier.start(
+                Plans.ofMounts(
+                        before, ReloadScope.LOCAL, Pace.CAREFUL, before.mounts().subList(1, 2)),
+                _ -> {});
+        earlier.sent(0).answered(0, ERROR).seen(0, 0, Plans.NEW).closed();
+        window.runs.remembering(Ledger.of(earlier.run()));
+        window.show(vault(docs("payroll/", Plans.OLD, Plans.NEW)));
+        window.begin(List.of(PAYROLL));
+        window.runs
+                .at(SampleCluster.READ.minusSeconds(60))
+                .sent(0)
+                .done(0)
+                .seen(0, 0, Plans.OLD)
+                .closed();
+        window.runs.remembering(Ledger.of(earlier.run(), window.runs.run()));
+        window.show(vault(docs("payroll/", Plans.OLD, Plans.OLD)));
+    }
+
+    private static ClusterSnapshot vault(Mount payroll) {
+        return Example.snapshot(
+                Example.VAULT_1_20,
+                List.of(docs("billing/", Plans.NEW, Plans.NEW), payroll),
+                Plans.ROWS);
+    }
+
+    private static SampleWindow besideNeighbor() {
+        return SampleWindow.staging(vault(docs("payroll/", Plans.OLD, Plans.NEW)));
+    }
+
     private static ClusterSnapshot openBao(Mount... mounts) {
         return Example.snapshot(Example.BAO_2_7, List.of(mounts), Plans.ROWS);
     }
@@ -154,6 +187,11 @@ class FailedReloadPicturesTest {
                         FailedReloadPicturesTest::setBack,
                         FailedReloadPicturesTest::retreat,
                         "Going back would start docs v2.0.0"),
+                picture(
+                        "doubted-neighbor",
+                        FailedReloadPicturesTest::besideNeighbor,
+                        FailedReloadPicturesTest::leaveNeighbor,
+                        "billing/ may have restarted with a version that has failed."),
                 small(
                         "failed-confirm",
                         FailedReloadPicturesTest::failed,

@@ -1,0 +1,53 @@
+package dev.reseat.reload;
+
+import dev.reseat.vault.PluginErrorGuide;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.FailedReload;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// A version of a plugin that a planned mount runs, and other mounts too. They may share one process on each node, which the
+/// reload of any of them ends.
+///
+/// @param others its mounts outside the plan
+/// @param failures those that stood when the plan was made, and that may be failures to initialize
+public record SharedProcess(
+        PluginType type,
+        String plugin,
+        String version,
+        List<MountLocation> others,
+        List<Failure> failures) {
+    /// @param words the server's error text
+    public record Failure(FailedReload.At node, String words) {}
+
+    public SharedProcess {
+        others = List.copyOf(others);
+        failures = List.copyOf(failures);
+    }
+
+    /// Returns true if a mount belongs to this process while it runs a build.
+    public boolean holds(PlannedMount mount, PluginBuild build) {
+        return is(mount.path().type(), mount.plugin(), build);
+    }
+
+    /// Returns true if a failure is one of this version.
+    public boolean hasFailed(FailedReload failure) {
+        return is(failure.type(), failure.plugin(), failure.tried()) && !failure.unanswered();
+    }
+
+    /// Returns a copy with those of some failures that may have come after a start of this version, the first for each node.
+    public SharedProcess after(List<FailedReload> all) {
+        Map<FailedReload.At, Failure> own = new LinkedHashMap<>();
+        all.stream()
+                .filter(f -> hasFailed(f) && PluginErrorGuide.mayBePluginsOwn(f.words()))
+                .forEach(f -> own.putIfAbsent(f.node(), new Failure(f.node(), f.words())));
+        return new SharedProcess(type, plugin, version, others, List.copyOf(own.values()));
+    }
+
+    private boolean is(PluginType otherType, String otherPlugin, PluginBuild build) {
+        return type == otherType && plugin.equals(otherPlugin) && version.equals(build.version());
+    }
+}
