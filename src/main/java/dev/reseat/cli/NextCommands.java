@@ -11,6 +11,7 @@ import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.NextStep.Kind;
+import dev.reseat.reload.state.Damage;
 import dev.reseat.session.CheckedRun;
 import dev.reseat.session.ChoiceBuilder;
 import dev.reseat.session.ManualStep;
@@ -238,7 +239,7 @@ record NextCommands(
         approval.repeatIn(command);
         String purpose =
                 switch (kind) {
-                    case HEAL -> "Remove the cause, then reload what is down";
+                    case HEAL -> healing(offer);
                     case STEP_DOWN -> "Make another node active, so that the mounts can save again";
                     case RETRY ->
                             offer.before().isEmpty()
@@ -259,6 +260,15 @@ record NextCommands(
                 command,
                 steps.recommends(offer),
                 offer.before());
+    }
+
+    private String healing(NextSteps.Offer offer) {
+        if (!Damage.of(after.run()).none()) {
+            return "Remove the cause, then reload what is down";
+        }
+        return offer.before().isEmpty()
+                ? "Reload what may not work"
+                : "Remove the cause, then reload what may not work";
     }
 
     /// Names the run's own node for a reload without nodes, because `--scope this-node` alone means the one at the address.

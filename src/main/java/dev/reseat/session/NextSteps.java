@@ -140,9 +140,18 @@ public record NextSteps(
         boolean back = recommended().filter(o -> o.kind() == Kind.GO_BACK).isPresent();
         List<Offer> others = offers.stream().filter(o -> !recommends(o)).toList();
         return others.stream()
-                .filter(o -> (o.kind() == Kind.GO_BACK) != back)
+                .filter(o -> (o.kind() == Kind.GO_BACK) != back && !needsAnotherCure(o))
                 .findFirst()
                 .or(() -> others.stream().findFirst());
+    }
+
+    /// Returns true if the manual steps before a check leave a cause that would harm this one.
+    private boolean needsAnotherCure(Offer offer) {
+        return best instanceof Recommendation.Check
+                && offer.before().stream()
+                        .anyMatch(m ->
+                                m.kind() == ManualStep.Kind.REMOVE_CAUSE
+                                        && !beforeCheck.contains(m));
     }
 
     /// Returns the steps that are neither recommended nor the alternative.

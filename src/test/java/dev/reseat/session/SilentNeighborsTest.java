@@ -154,7 +154,7 @@ class SilentNeighborsTest {
         assertEquals(new Recommendation.Check(), next.best());
         assertEquals(
                 List.of(new MountPath(CRM)),
-                ((NextStep) next.of(Kind.HEAL).getFirst().step()).mounts());
+                ((NextStep) next.alternative().orElseThrow().step()).mounts());
         assertTrue(
                 next.beforeCheck()
                         .getFirst()

@@ -76,11 +76,7 @@ public final class ClusterNotices {
         List<String> mounts = now.failures().doubted(now.snapshot().namespace());
         return mounts.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new Notice(
-                                Messages.text("notice.doubted", mounts.size()),
-                                FailedReloads.doubt(mounts),
-                                Tone.ATTENTION));
+                : Optional.of(new Notice(FailedReloads.doubt(mounts), "", Tone.ATTENTION));
     }
 
     private static boolean isDown(FailedReload failure, Assessment now) {

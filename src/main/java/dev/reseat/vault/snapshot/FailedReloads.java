@@ -59,8 +59,9 @@ public record FailedReloads(
 
     /// Says why some mounts are doubted, and what ends that.
     public static String doubt(List<String> mounts) {
-        return "%s may have restarted with a version that has failed. A failed start could be unseen, so reload %s once the cause is gone."
-                .formatted(Plurals.some(mounts), mounts.size() == 1 ? "it" : "them");
+        boolean one = mounts.size() == 1;
+        return "%s may have restarted with a version that has failed. %s may respond without working, so reload %s once the cause is gone."
+                .formatted(Plurals.some(mounts), one ? "It" : "They", one ? "it" : "them");
     }
 
     /// Returns the failures whose build hasn't succeeded there since, whatever runs there now.

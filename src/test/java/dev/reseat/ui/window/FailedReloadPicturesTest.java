@@ -8,6 +8,7 @@ import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.Pace;
+import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.advice.Ledger;
 import dev.reseat.reload.state.ReloadRun;
@@ -82,6 +83,21 @@ class FailedReloadPicturesTest {
                 Example.VAULT_1_20,
                 List.of(docs("billing/", Plans.NEW, Plans.NEW), payroll),
                 Plans.ROWS);
+    }
+
+    private static SampleWindow doubtedAfterRepair() {
+        ClusterSnapshot now = vault(docs("payroll/", Plans.NEW, Plans.NEW));
+        ReloadPlan plan =
+                Plans.ofMounts(now, ReloadScope.LOCAL, Pace.CAREFUL, now.mounts().subList(1, 2));
+        FakeRuns failure = FakeRuns.willing().at(SampleCluster.READ.minusSeconds(600));
+        failure.start(plan, _ -> {});
+        failure.sent(0).answered(0, ERROR).seen(0, 0, Plans.NEW).closed();
+        FakeRuns repair = FakeRuns.willing().at(SampleCluster.READ.minusSeconds(60));
+        repair.start(plan, _ -> {});
+        repair.sent(0).done(0).seen(0, 0, Plans.NEW).closed();
+        SampleWindow window = SampleWindow.staging(now);
+        window.runs.remembering(Ledger.of(failure.run(), repair.run()));
+        return window.show(now);
     }
 
     private static SampleWindow besideNeighbor() {
@@ -191,6 +207,12 @@ class FailedReloadPicturesTest {
                         "doubted-neighbor",
                         FailedReloadPicturesTest::besideNeighbor,
                         FailedReloadPicturesTest::leaveNeighbor,
+                        "billing/ may have restarted with a version that has failed.",
+                        "Reload billing/ on bao-0…"),
+                small(
+                        "doubted-board",
+                        FailedReloadPicturesTest::doubtedAfterRepair,
+                        w -> w.go(Screen.BOARD),
                         "billing/ may have restarted with a version that has failed."),
                 small(
                         "failed-confirm",
