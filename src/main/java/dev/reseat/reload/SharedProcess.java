@@ -42,8 +42,12 @@ public record SharedProcess(
     public SharedProcess after(List<FailedReload> all) {
         Map<FailedReload.At, Failure> own = new LinkedHashMap<>();
         all.stream()
-                .filter(f -> hasFailed(f) && PluginErrorGuide.mayBePluginsOwn(f.words()))
-                .forEach(f -> own.putIfAbsent(f.node(), new Failure(f.node(), f.words())));
+                .filter(this::hasFailed)
+                .map(f -> new Failure(f.node(), f.words()))
+                .distinct()
+                .filter(f ->
+                        !own.containsKey(f.node()) && PluginErrorGuide.mayBePluginsOwn(f.words()))
+                .forEach(f -> own.put(f.node(), f));
         return new SharedProcess(type, plugin, version, others, List.copyOf(own.values()));
     }
 

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.Plans;
+import dev.reseat.fakes.RecordedCalls;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadPlan;
@@ -206,6 +207,16 @@ class SilentNeighborsTest {
 
         assertEquals(
                 Kind.CONTINUE, next(succeeds(BILLING, NEW)).recommended().orElseThrow().kind());
+    }
+
+    @Test
+    void aLaterFailureCastsDoubtOnAMountThatWasReloadedWell() throws JournalException {
+        ends(
+                rig.plan(rig.choice(Pace.ONE_BY_ONE, BILLING, CRM)),
+                RecordedCalls.DONE,
+                r -> r.seen(0, 0, NEW).sent(1).answered(1, FailureRig.failed(CRM)).seen(1, 0, NEW));
+
+        assertEquals(List.of(BILLING), doubted());
     }
 
     @Test

@@ -13,7 +13,6 @@ import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.MountLocation;
-import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.FailedReload;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -28,6 +27,7 @@ import java.util.stream.Stream;
 final class SilentNeighbors {
     private final ReloadRun run;
     private final List<FailedReload> failed;
+    private final Set<MountLocation> withFailure;
     private final Set<MountLocation> reloaded;
 
     /// The mounts that need no further mention at a node.
@@ -38,6 +38,7 @@ final class SilentNeighbors {
     private SilentNeighbors(ReloadRun run, List<FailedReload> failed, List<Success> succeeded) {
         this.run = run;
         this.failed = failed;
+        this.withFailure = failed.stream().map(FailedReload::mount).collect(Collectors.toSet());
         this.reloaded = succeeded.stream().map(Success::mount).collect(Collectors.toSet());
         run.otherMounts().down().forEach(d -> told.add(d.key()));
         run.otherMounts().halfStarted().forEach(d -> told.add(d.key()));
@@ -64,14 +65,18 @@ final class SilentNeighbors {
     }
 
     private void add(SharedProcess process, PlannedNode node, String words) {
-        List<Placed> members =
-                run.placedCells().filter(p -> p.node().equals(node) && ran(process, p)).toList();
-        if (members.stream().anyMatch(p -> run.touched(p.place()))) {
-            Stream<MountLocation> waiting =
-                    members.stream()
-                            .filter(p -> !run.touched(p.place()))
-                            .map(p -> run.plan().locate(p.mount()));
-            Stream.concat(waiting, process.others().stream())
+        List<Placed> cells = run.placedCells().filter(p -> p.node().equals(node)).toList();
+        if (cells.stream().anyMatch(p -> run.touched(p.place()) && ran(process, p))) {
+            // A mount that the run has reloaded well restarts with each later one too.
+            Stream<MountLocation> planned =
+                    cells.stream()
+                            .filter(p ->
+                                    run.touched(p.place())
+                                            ? starts(process, p.mount())
+                                            : ran(process, p))
+                            .map(p -> run.plan().locate(p.mount()))
+                            .filter(mount -> !withFailure.contains(mount));
+            Stream.concat(planned, process.others().stream())
                     .map(mount -> new DownMount(mount, node.name(), words))
                     .filter(d -> told.add(d.key()))
                     .forEach(found::add);
@@ -95,7 +100,8 @@ final class SilentNeighbors {
                 .map(FailedReload::node)
                 .distinct()
                 .forEach(node -> ownError().ifPresent(words -> all.add(new Failure(node, words))));
-        if (run.plan().mounts().stream().noneMatch(m -> startedWell(process, m))) {
+        if (run.plan().mounts().stream()
+                .noneMatch(m -> starts(process, m) && reloaded.contains(run.plan().locate(m)))) {
             all.addAll(process.failures());
         }
         return all;
@@ -109,8 +115,7 @@ final class SilentNeighbors {
                 .findFirst();
     }
 
-    private boolean startedWell(SharedProcess process, PlannedMount mount) {
-        PluginBuild started = ReloadPlan.starts(run.plan().choice(), mount);
-        return process.holds(mount, started) && reloaded.contains(run.plan().locate(mount));
+    private boolean starts(SharedProcess process, PlannedMount mount) {
+        return process.holds(mount, ReloadPlan.starts(run.plan().choice(), mount));
     }
 }
