@@ -145,6 +145,17 @@ class SilentNeighborsTest {
         assertEquals(List.of(), new Health(rig.session().read()).concerns());
     }
 
+    /// Nothing else makes the memory read this green run.
+    @Test
+    void aHealthyMountThatLeavesTheProcessCastsTheSameDoubt() throws JournalException {
+        joinsAndFails();
+        rig.put(Example.mount(PAYROLL, "docs", OLD.version(), NEW));
+
+        succeeds(PAYROLL, OLD);
+
+        assertEquals(List.of(CRM), doubted());
+    }
+
     /// With a process of its own, the neighbor has never restarted, and works.
     @Test
     void itsReloadIsOfferedButNotRecommendedWhileTheCauseMayRemain() throws JournalException {
