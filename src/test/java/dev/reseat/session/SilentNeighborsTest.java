@@ -213,8 +213,11 @@ class SilentNeighborsTest {
 
     @Test
     void aFailedCanaryCastsDoubtOnTheRestOfItsPlanWhichThenContinues() throws JournalException {
-        ends(rig.plan(BILLING, CRM), FailureRig.failed(BILLING), r -> r.seen(0, 0, NEW));
+        ReloadRun canary =
+                ends(rig.plan(BILLING, CRM), FailureRig.failed(BILLING), r -> r.seen(0, 0, NEW));
         assertEquals(List.of(CRM), doubted());
+        String first = next(canary).of(Kind.CONTINUE).getFirst().before().getLast().text();
+        assertTrue(first.startsWith("Start docs v2.0.0 on no other mount"), first);
 
         assertEquals(
                 Kind.CONTINUE, next(succeeds(BILLING, NEW)).recommended().orElseThrow().kind());
@@ -354,6 +357,23 @@ class SilentNeighborsTest {
         NextStep repair = (NextStep) next(goesBack()).of(Kind.HEAL).getFirst().step();
 
         assertEquals(ReloadScope.GLOBAL, repair.scope());
+    }
+
+    @Test
+    void aNeighborInAnotherNamespaceIsAskedForAfterTheRepair() throws JournalException {
+        MountLocation far = new MountLocation(new Namespace("team"), new MountPath(CRM));
+        rig.put(Example.mount(CRM, "docs", OLD));
+        rig.rows(r ->
+                r.mount().path().equals(far.path()) ? new Row(r.node(), far, r.plugin(), NEW) : r);
+
+        assertEquals(List.of(), elsewhere(rig.failsToInitialize(BILLING)));
+        assertEquals(List.of(far), elsewhere(succeeds(BILLING, NEW)));
+    }
+
+    private List<MountLocation> elsewhere(ReloadRun run) {
+        return next(run).beforeCheck().stream()
+                .flatMap(manual -> manual.elsewhere().stream())
+                .toList();
     }
 
     @Test

@@ -295,7 +295,7 @@ public record RunSeries(List<ReloadRun> runs) {
         return mount.namespace().equals(last().plan().origin().namespace());
     }
 
-    /// Returns the mounts of other namespaces that the series has left down, and that a reload may repair.
+    /// Returns the mounts of other namespaces that the series has left down or doubted, and that a reload may repair.
     ///
     /// @param now tells which mounts of the earlier runs are still down
     public List<MountLocation> downElsewhere(Assessment now) {
@@ -308,10 +308,15 @@ public record RunSeries(List<ReloadRun> runs) {
                 Damage.of(last()).places().stream()
                         .filter(p -> !Probe.Down.tainted(p.words()))
                         .map(Damage.Place::mount);
+        // A doubt waits for the repair of what has surely failed.
+        boolean repaired = !AttentionNeeded.after(last());
         // The failures in namespaces that aren't below this one are listed as past.
         Stream<MountLocation> remembered =
                 Stream.concat(open(now), now.failures().past().stream().filter(this::caused))
-                        .filter(f -> f.halfStarted() || f.doubted() || down.contains(f.mount()))
+                        .filter(f ->
+                                f.halfStarted()
+                                        || (f.doubted() && repaired)
+                                        || down.contains(f.mount()))
                         .map(FailedReload::mount);
         return Stream.concat(damaged, remembered).filter(m -> !isHere(m)).distinct().toList();
     }

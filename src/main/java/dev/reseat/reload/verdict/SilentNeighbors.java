@@ -9,9 +9,6 @@ import dev.reseat.reload.SharedProcess.Failure;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.ReloadRun.Placed;
 import dev.reseat.reload.verdict.ReloadResults.Success;
-import dev.reseat.vault.PluginErrorGuide;
-import dev.reseat.vault.answer.Answer;
-import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.snapshot.FailedReload;
 import java.util.ArrayList;
@@ -22,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds the mounts that a run has restarted with a version that can't initialize, and of which no error is known. Only the first
+/// Finds the mounts that a run may have restarted with a version that can't initialize, and of which no error is known. Only the first
 /// request to such a mount gets the error of its start, and a client can be faster than Reseat. Pure.
 final class SilentNeighbors {
     private final ReloadRun run;
@@ -94,25 +91,11 @@ final class SilentNeighbors {
     /// Lists the run's own failures of a version, and the earlier ones unless the run has started it well.
     private List<Failure> failures(SharedProcess process) {
         List<Failure> all = new ArrayList<>(process.after(failed).failures());
-        // A mount that stays dead only says that it has no backend. The answer has the cause.
-        failed.stream()
-                .filter(f -> process.hasFailed(f) && Probe.Down.noBackend(f.words()))
-                .map(FailedReload::node)
-                .distinct()
-                .forEach(node -> ownError().ifPresent(words -> all.add(new Failure(node, words))));
         if (run.plan().mounts().stream()
                 .noneMatch(m -> starts(process, m) && reloaded.contains(run.plan().locate(m)))) {
             all.addAll(process.failures());
         }
         return all;
-    }
-
-    private Optional<String> ownError() {
-        return run.plan().steps().stream()
-                .flatMap(step -> run.answer(step.number()).stream())
-                .flatMap(a -> a instanceof Answer.Failed f ? Stream.of(f.words()) : Stream.empty())
-                .filter(PluginErrorGuide::mayBePluginsOwn)
-                .findFirst();
     }
 
     private boolean starts(SharedProcess process, PlannedMount mount) {
