@@ -20,7 +20,7 @@ public record SharedProcess(
         String version,
         List<MountLocation> others,
         List<Failure> failures) {
-    /// @param words the server's error text
+    /// The server's error text about this version at one node.
     public record Failure(FailedReload.At node, String words) {}
 
     public SharedProcess {
