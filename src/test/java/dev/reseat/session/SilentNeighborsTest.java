@@ -293,6 +293,16 @@ class SilentNeighborsTest {
     }
 
     @Test
+    void theRepairOfAMountThatIsDownIsRecommendedBesideADoubtedOne() throws JournalException {
+        ReloadRun run = ends(rig.plan(BILLING), FailureRig.failed(BILLING), r -> r.down(0, 0));
+
+        assertEquals(List.of(CRM), doubted());
+        assertEquals(
+                List.of(new MountPath(BILLING)),
+                ((NextStep) next(run).recommended().orElseThrow().step()).mounts());
+    }
+
+    @Test
     void aNeighborThatIsDownNeedsNoDoubt() throws JournalException {
         DownMount down =
                 new DownMount(

@@ -85,9 +85,10 @@ public record ExposedNeighbors(Set<MountLocation> mounts, Set<MountLocation> bes
                 if (mayHold(joined, at.cell(), run.plan().traits())) {
                     holders.add(new Holder(run.plan().locate(mount), at.node().name(), joined));
                 }
-                // The neighbors that still work have outlived the end of this process. But one that
-                // can't initialize responds too.
-                if (!PluginErrorGuide.mayBePluginsOwn(error.get())) {
+                // The neighbors that still work have outlived the end of this process. But if the
+                // mount may respond uninitialized, so may they.
+                if (state instanceof CellState.Down
+                        || !PluginErrorGuide.mayBePluginsOwn(error.get())) {
                     ended.ifPresent(restarted::add);
                 }
             }
