@@ -13,7 +13,7 @@ import java.util.Map;
 /// reload of any of them ends.
 ///
 /// @param others its mounts outside the plan
-/// @param failures those that stood when the plan was made, and that may be failures to initialize
+/// @param failures those that were open when the plan was made, and that may be failures to initialize
 public record SharedProcess(
         PluginType type,
         String plugin,

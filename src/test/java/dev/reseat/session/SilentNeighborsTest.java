@@ -387,6 +387,16 @@ class SilentNeighborsTest {
     }
 
     @Test
+    void goingBackDaysAfterTheFailureCastsTheSameDoubt() throws JournalException {
+        joinsAndFails();
+        rig.pass(Duration.ofDays(2));
+
+        goesBack();
+
+        assertEquals(List.of(CRM), doubted());
+    }
+
+    @Test
     void aDoubtEndsAfterADay() throws JournalException {
         joinsAndFails();
         goesBack();

@@ -17,6 +17,7 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.ExternalMounts.Row;
 import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.FailedReloads;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.ServerTraits.AfterFailure;
 import java.util.ArrayList;
@@ -49,8 +50,12 @@ public final class SharedProcesses {
     }
 
     static List<SharedProcess> of(Assessment assessment, ReloadPlan plan) {
-        List<FailedReload> standing = assessment.failures().standing();
-        return new SharedProcesses(assessment, plan).ended().map(p -> p.after(standing)).toList();
+        FailedReloads known = assessment.failures();
+        // Time alone removes no cause.
+        Stream<FailedReload> aged =
+                known.old().stream().filter(f -> !f.recentAt(assessment.snapshot().begunAt()));
+        List<FailedReload> open = Stream.concat(known.standing().stream(), aged).toList();
+        return new SharedProcesses(assessment, plan).ended().map(p -> p.after(open)).toList();
     }
 
     /// Returns true if the canary keeps its version, and so restarts a process that later mounts of the plan may share.
