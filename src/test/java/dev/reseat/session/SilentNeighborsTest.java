@@ -396,6 +396,19 @@ class SilentNeighborsTest {
         assertEquals(List.of(CRM), doubted());
     }
 
+    /// It may have started without initializing, so the cause may remain.
+    @Test
+    void goingBackAfterTheMountHasAnsweredAgainCastsTheSameDoubt() throws JournalException {
+        rig.runs(BILLING, OLD);
+        ends(rig.plan(BILLING), FailureRig.failed(BILLING), r -> r.down(0, 0));
+        rig.runs(BILLING, NEW);
+        assertEquals(List.of(), rig.standing());
+
+        goesBack();
+
+        assertEquals(List.of(CRM), doubted());
+    }
+
     @Test
     void aDoubtEndsAfterADay() throws JournalException {
         joinsAndFails();

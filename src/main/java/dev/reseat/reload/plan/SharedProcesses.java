@@ -51,10 +51,9 @@ public final class SharedProcesses {
 
     static List<SharedProcess> of(Assessment assessment, ReloadPlan plan) {
         FailedReloads known = assessment.failures();
-        // Time alone removes no cause.
-        Stream<FailedReload> aged =
-                known.old().stream().filter(f -> !f.recentAt(assessment.snapshot().begunAt()));
-        List<FailedReload> open = Stream.concat(known.standing().stream(), aged).toList();
+        // Notes count too: neither time nor a restart removes a cause.
+        List<FailedReload> open =
+                Stream.concat(known.standing().stream(), known.old().stream()).toList();
         return new SharedProcesses(assessment, plan).ended().map(p -> p.after(open)).toList();
     }
 
