@@ -14,6 +14,7 @@ import dev.reseat.vault.traits.Product;
 import dev.reseat.vault.traits.ServerTraits;
 import dev.reseat.vault.traits.ServerVersion;
 import dev.reseat.vault.traits.TraitsTable;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,6 +104,16 @@ public final class PlayedCluster implements AutoCloseable {
                 "{\"initialized\":true,\"sealed\":false,\"standby\":" + standby + "}");
     }
 
+    /// Makes a node tell its own time with its health.
+    public static void health(Replay node, boolean standby, Instant time) {
+        node.play(
+                "GET",
+                HEALTH,
+                200,
+                "{\"initialized\":true,\"sealed\":false,\"standby\":%s,\"server_time_utc\":%s}"
+                        .formatted(standby, time.getEpochSecond()));
+    }
+
     public HttpCluster cluster(Namespace namespace) {
         return cluster(namespace, Product.OPENBAO, "2.7.2");
     }
@@ -129,7 +140,7 @@ public final class PlayedCluster implements AutoCloseable {
                 InstantSource.system());
     }
 
-    private HttpCluster cluster(Namespace namespace, ServerTraits traits, InstantSource clock) {
+    public HttpCluster cluster(Namespace namespace, ServerTraits traits, InstantSource clock) {
         return cluster(new TrustedAddresses(server.address()), namespace, traits, clock);
     }
 

@@ -4,6 +4,7 @@ import dev.reseat.client.http.ReadClient;
 import dev.reseat.client.http.ReadRequest;
 import dev.reseat.client.http.ReadResponse;
 import dev.reseat.client.http.RequestFailedException;
+import dev.reseat.client.http.ServerClock;
 import dev.reseat.text.HiddenCharacters;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
@@ -13,6 +14,8 @@ import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.TokenFacts;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -45,6 +48,8 @@ public record TokenReader(
     /// Reads the token's properties, and renews it first if that is due. The answer contains the token itself, so nothing else of it is stored or logged.
     public TokenFacts facts() throws RequestFailedException {
         ReadRequest q = ReadRequest.get(at, "auth/token/lookup-self").in(namespace);
+        // Before the request, so that a slow answer doesn't make the end look later.
+        Instant asked = renewal.now();
         JsonNode data = successor(q, client.ask(q)).data();
         if (renewal.due(data)) {
             ReadResponse renewed =
@@ -60,8 +65,24 @@ public record TokenReader(
         return new TokenFacts(
                 data.path("display_name").asString(""),
                 List.copyOf(policies),
-                ReadResponse.instant(data.path("expire_time").asString("")),
+                left(data).map(asked::plus).orElse(null),
                 data.path("num_uses").asInt(0));
+    }
+
+    /// Returns the time that the server gives the token. Empty if it never expires.
+    private Optional<Duration> left(JsonNode token) {
+        JsonNode ttl = token.path("ttl");
+        Instant end = ReadResponse.instant(token.path("expire_time").asString(""));
+        // Both a token in its last second and one that never expires have 0.
+        if (ttl.isInt() && (ttl.asInt() > 0 || end != null)) {
+            return Optional.of(Duration.ofSeconds(ttl.asInt()));
+        }
+        if (end == null) {
+            return Optional.empty();
+        }
+        // If the server tells no time at all, this computer's is the best guess.
+        Instant now = ServerClock.now(client, at).orElseGet(renewal::now);
+        return Optional.of(Duration.between(now, end));
     }
 
     /// Goes on with the environment's next token, if that belongs to the same user.

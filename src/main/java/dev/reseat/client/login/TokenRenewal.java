@@ -34,6 +34,11 @@ public final class TokenRenewal {
         this.obtained = obtained;
     }
 
+    /// This computer's time.
+    Instant now() {
+        return clock.instant();
+    }
+
     synchronized boolean due(JsonNode token) {
         limited = token.path("num_uses").asInt(0) > 0;
         owner = owner(token);

@@ -3,6 +3,7 @@ package dev.reseat.practice.routes;
 import dev.reseat.practice.http.Answer;
 import dev.reseat.practice.state.JsonAnswers;
 import java.time.Duration;
+import java.time.Instant;
 
 final class TokenRoutes {
     /// The only write that a limited token may send.
@@ -31,7 +32,8 @@ final class TokenRoutes {
         data.put("num_uses", 0).put("orphan", root);
         data.put("path", root ? "auth/token/root" : "auth/token/create");
         token.policies().forEach(data.putArray("policies")::add);
-        data.put("ttl", root ? 0 : LIFE.toSeconds()).put("type", "service");
+        var left = Duration.between(Instant.now(), token.issued().plus(LIFE));
+        data.put("ttl", root ? 0 : Math.max(0, left.toSeconds())).put("type", "service");
         return Replies.data(call, data);
     }
 
