@@ -50,6 +50,7 @@ import dev.reseat.vault.answer.RaftPosition;
 import dev.reseat.vault.answer.RawJson;
 import dev.reseat.vault.answer.ReloadStatus;
 import dev.reseat.vault.answer.RunningReload;
+import dev.reseat.vault.answer.ServerTime;
 import dev.reseat.vault.answer.TestResult;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Catalog;
@@ -114,7 +115,7 @@ public final class HttpCluster implements Cluster {
                         connection.namespace(),
                         connection.clusterName(),
                         this::standbysForward);
-        this.revived = new RevivedMounts(connection.client(), this.traits::get);
+        this.revived = new RevivedMounts(connection.client(), this.traits::get, clock);
         this.logs =
                 new LogStreams(connection.client(), connection.http(), LogStream.LONGEST, openLogs);
         this.leases = new ConnectionLeases(connection::close);
@@ -275,7 +276,7 @@ public final class HttpCluster implements Cluster {
     }
 
     @Override
-    public Part<Instant> readStart(NodeAddress node) {
+    public Part<ServerTime> readStart(NodeAddress node) {
         return part(() -> ProcessStart.of(connection.client(), node));
     }
 
@@ -341,10 +342,7 @@ public final class HttpCluster implements Cluster {
 
     @Override
     public void recallUnsaved(NodeAddress node, MountPath mount, String accessor, Instant then) {
-        revived.recall(
-                node,
-                new MountLocation(namespace(), mount),
-                new RevivedMounts.Seen(then, accessor));
+        revived.recall(node, new MountLocation(namespace(), mount), accessor, then);
     }
 
     @Override

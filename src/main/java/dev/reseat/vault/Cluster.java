@@ -14,6 +14,7 @@ import dev.reseat.vault.answer.RaftPosition;
 import dev.reseat.vault.answer.RawJson;
 import dev.reseat.vault.answer.ReloadStatus;
 import dev.reseat.vault.answer.RunningReload;
+import dev.reseat.vault.answer.ServerTime;
 import dev.reseat.vault.answer.TestResult;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Catalog;
@@ -129,7 +130,7 @@ public interface Cluster extends AutoCloseable {
     ///
     /// Fails without telemetry in the server's configuration ([VaultFailure.NotOffered]) and at standbys that forward
     /// requests ([VaultFailure.Standby]).
-    Part<Instant> readStart(NodeAddress node);
+    Part<ServerTime> readStart(NodeAddress node);
 
     /// Reads how long ago a node started all its plugins at most: when its process started, or when it became active. Empty if it
     /// tells neither.
@@ -166,7 +167,7 @@ public interface Cluster extends AutoCloseable {
     /// Tells it of a mount that couldn't save in an earlier session ([Probe.CannotSave]), because no server does. Probes report that
     /// as long as the same node is active.
     ///
-    /// @param then a time at which the node was active
+    /// @param then a time at which the node was active, by this computer's clock
     void recallUnsaved(NodeAddress node, MountPath mount, String accessor, Instant then);
 
     /// Sends the read that the user named for a mount to one node. Never retried here. Returns no value of the answer.

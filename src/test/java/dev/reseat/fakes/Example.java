@@ -14,6 +14,7 @@ import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.RaftPosition;
 import dev.reseat.vault.answer.SealStatus;
+import dev.reseat.vault.answer.ServerTime;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.EntrySource;
@@ -45,6 +46,8 @@ import org.jspecify.annotations.Nullable;
 public final class Example {
     /// Start time of every example.
     public static final Instant START = Instant.parse("2026-03-04T10:00:00Z");
+
+    public static final ServerTime ECHO = ServerTime.of(START, START);
 
     public static final ServerTraits BAO_2_4 = traits(Product.OPENBAO, "2.4.4");
     public static final ServerTraits BAO_2_6 = traits(Product.OPENBAO, "2.6.1");
@@ -144,7 +147,7 @@ public final class Example {
                 role,
                 SealStatus.UNSEALED,
                 "2.7.2",
-                role == NodeRole.ACTIVE ? null : START,
+                role == NodeRole.ACTIVE ? null : ECHO,
                 null,
                 "");
     }

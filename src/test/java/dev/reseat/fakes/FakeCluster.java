@@ -10,6 +10,7 @@ import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.RawJson;
 import dev.reseat.vault.answer.ReloadStatus;
+import dev.reseat.vault.answer.ServerTime;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
@@ -55,7 +56,7 @@ public final class FakeCluster extends PartialCluster {
     private NodeAddress entry = SampleCluster.ADDRESS;
     private volatile Function<RawJsonTopic, List<RawJson>> rawJson =
             _ -> List.of(new RawJson("GET /v1/sys/fake", new Part.Awaited<>(), List.of()));
-    private volatile Function<NodeAddress, Part<Instant>> starts = RecordedCalls::noTelemetry;
+    private volatile Function<NodeAddress, Part<ServerTime>> starts = RecordedCalls::noTelemetry;
     private volatile BiFunction<NodeAddress, MountPath, MountReading> words = this::asInTheTable;
     private final List<String> asked = new CopyOnWriteArrayList<>();
 
@@ -213,13 +214,13 @@ public final class FakeCluster extends PartialCluster {
     }
 
     /// Sets the nodes' start times. By default they answer like servers without telemetry.
-    public FakeCluster starting(Function<NodeAddress, Part<Instant>> given) {
+    public FakeCluster starting(Function<NodeAddress, Part<ServerTime>> given) {
         starts = given;
         return this;
     }
 
     @Override
-    public Part<Instant> readStart(NodeAddress node) {
+    public Part<ServerTime> readStart(NodeAddress node) {
         return starts.apply(node);
     }
 

@@ -17,6 +17,7 @@ import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.RaftPosition;
 import dev.reseat.vault.answer.RawJson;
 import dev.reseat.vault.answer.RunningReload;
+import dev.reseat.vault.answer.ServerTime;
 import dev.reseat.vault.answer.TestResult;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Catalog;
@@ -237,7 +238,7 @@ abstract class PartialCluster implements Cluster {
     }
 
     @Override
-    public Part<Instant> readStart(NodeAddress node) {
+    public Part<ServerTime> readStart(NodeAddress node) {
         throw unexpected();
     }
 

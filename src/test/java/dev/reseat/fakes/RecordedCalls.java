@@ -11,6 +11,7 @@ import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.ReloadStatus;
+import dev.reseat.vault.answer.ServerTime;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.PluginBuild;
 import java.time.Instant;
@@ -44,7 +45,7 @@ public final class RecordedCalls {
     }
 
     /// The start time of a node without telemetry, which is the default.
-    static Part<Instant> noTelemetry(NodeAddress node) {
+    static Part<ServerTime> noTelemetry(NodeAddress node) {
         return new Part.Unreadable<>(
                 new VaultFailure.NotOffered(
                         new FailedRequest("GET", node, "/v1/sys/metrics"),

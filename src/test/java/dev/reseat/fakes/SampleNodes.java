@@ -4,6 +4,7 @@ import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.SealStatus;
+import dev.reseat.vault.answer.ServerTime;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
@@ -23,9 +24,24 @@ public final class SampleNodes {
         return IntStream.range(0, 5).mapToObj(SampleNodes::node).toList();
     }
 
+    /// The nodes as they are read if no standby has sent an echo since the sample's reading.
+    public static Part<List<Node>> silentUntil(Instant now) {
+        return new Part.Known<>(all().stream().map(n -> silentUntil(n, now)).toList(), now);
+    }
+
+    private static Node silentUntil(Node node, Instant now) {
+        ServerTime echo = node.lastEcho();
+        return echo == null ? node : node.echoed(ServerTime.of(echo.stamp(), now));
+    }
+
+    /// An echo that was so many seconds old when the nodes were read.
+    public static ServerTime echo(long seconds) {
+        return ServerTime.of(SampleCluster.READ.minusSeconds(seconds), SampleCluster.READ);
+    }
+
     public static Node node(int i) {
         NodeAddress address = new NodeAddress("https://bao-%d.eu.example.com:8200".formatted(i));
-        Instant echo = i == 0 ? null : SampleCluster.READ.minusSeconds(i == 4 ? 38 : i);
+        ServerTime echo = i == 0 ? null : echo(i == 4 ? 38 : i);
         VaultFailure trouble =
                 i == 4
                         ? new VaultFailure.TimedOut(

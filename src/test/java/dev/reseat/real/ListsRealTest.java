@@ -18,6 +18,7 @@ import dev.reseat.servers.ServerSetUp;
 import dev.reseat.servers.SharedCluster;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.SealStatus;
+import dev.reseat.vault.answer.ServerTime;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
@@ -117,13 +118,15 @@ class ListsRealTest {
         assertEquals(said.path("version").asString(), node.version());
         assertEquals(SealStatus.UNSEALED, node.seal());
         assertNull(node.trouble());
-        Instant echo = node.lastEcho();
+        ServerTime echo = node.lastEcho();
         if (active) {
             assertNull(echo);
         } else {
             assertNotNull(echo);
             Instant later = OffsetDateTime.parse(said.path("last_echo").asString()).toInstant();
-            assertTrue(Duration.between(echo, later).abs().toSeconds() < 10, echo + " " + later);
+            assertTrue(
+                    Duration.between(echo.stamp(), later).abs().toSeconds() < 10,
+                    echo + " " + later);
         }
     }
 

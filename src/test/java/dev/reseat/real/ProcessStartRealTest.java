@@ -45,7 +45,7 @@ class ProcessStartRealTest {
         try (Operator operator = Operator.at(cluster)) {
             operator.read();
             for (ServerNode node : cluster.nodes()) {
-                Instant says = Operator.known(operator.cluster().readStart(address(node)));
+                Instant says = Operator.known(operator.cluster().readStart(address(node))).stamp();
 
                 Duration off = Duration.between(node.startedAt(), says).abs();
                 assertTrue(off.compareTo(ROUNDED) < 0, () -> node.name() + " is off by " + off);

@@ -202,7 +202,7 @@ class EnterpriseReportsTest {
                                 Example.address("bao-2"),
                                 NodeRole.STANDBY,
                                 "",
-                                Example.START,
+                                Example.ECHO,
                                 "")
                         .failed(new VaultFailure.AddressShared(Example.tried()));
         rig.nodes(

@@ -4,6 +4,7 @@ import dev.reseat.client.http.Parallel;
 import dev.reseat.client.http.PartReader;
 import dev.reseat.client.http.ReadClient;
 import dev.reseat.client.http.RequestFailedException;
+import dev.reseat.client.http.ServerClock;
 import dev.reseat.client.http.TrustedAddresses;
 import dev.reseat.client.nodes.NodeList.Listed;
 import dev.reseat.vault.address.Namespace;
@@ -14,8 +15,9 @@ import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.snapshot.Balancing;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
-import java.time.Instant;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -32,6 +34,7 @@ public final class NodesReader {
     private final TrustedAddresses addresses;
     private final NodeList list;
     private final NodeHealth health;
+    private final EchoAges echoes = new EchoAges();
     private final NodeRoutes routes;
     private final NodeIdentifier identifier;
     private final TokenAcceptance tokens;
@@ -58,7 +61,7 @@ public final class NodesReader {
                         addresses,
                         namespace,
                         new LeaderList(client, addresses, identifier, standbysForward));
-        this.health = new NodeHealth(client::health);
+        this.health = new NodeHealth(at -> echoes.note(at, client.health(at)));
         this.routes =
                 new NodeRoutes(client, addresses, health, identifier, tokens, standbysForward);
     }
@@ -211,7 +214,9 @@ public final class NodesReader {
         health.requireAnswering(addresses.entry());
         checkOwnCluster();
         Listed listed = list.read();
-        List<Node> reached = oneActive(routes.reach(listed.nodes()));
+        long listedAt = System.nanoTime();
+        List<Node> reached =
+                oneActive(echoes.measure(listed.nodes(), routes.reach(listed.nodes()), listedAt));
         listedOnce = true;
         return new Listed(withoutLeader(reached), listed.denied());
     }
@@ -238,17 +243,20 @@ public final class NodesReader {
         if (active.size() < 2) {
             return all;
         }
-        Node last =
-                Collections.max(
-                        active,
-                        Comparator.comparing(
-                                n -> client.activeSince(n.asked()).orElse(Instant.MIN)));
+        Node last = Collections.min(active, Comparator.comparing(n -> activeFor(n.asked())));
         return all.stream()
                 .map(n ->
                         active.contains(n) && !n.equals(last)
                                 ? n.answered(n.asked(), NodeRole.STANDBY, n.seal(), n.version())
                                 : n)
                 .toList();
+    }
+
+    /// A node that doesn't tell counts as the one that has been active longest.
+    private Duration activeFor(NodeAddress node) {
+        return client.activeSince(node)
+                .flatMap(since -> ServerClock.activeFor(client, node, since))
+                .orElse(ChronoUnit.FOREVER.getDuration());
     }
 
     /// Checks a local address before the token goes there, because a forward can have been restarted to another cluster.

@@ -3,6 +3,7 @@ package dev.reseat.client.read;
 import dev.reseat.client.http.ReadClient;
 import dev.reseat.client.http.ReadResponse;
 import dev.reseat.client.http.RequestFailedException;
+import dev.reseat.client.http.ServerClock;
 import dev.reseat.vault.address.NodeAddress;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +23,8 @@ public final class NodeUptime {
                                 activeSince(client, node).stream(),
                                 processStart(client, node).stream())
                         .max(Comparator.naturalOrder());
-        return start.flatMap(from -> time(client, node).map(now -> Duration.between(from, now)))
+        return start.flatMap(from ->
+                        ServerClock.now(client, node).map(now -> Duration.between(from, now)))
                 .filter(uptime -> !uptime.isNegative());
     }
 
@@ -39,19 +41,7 @@ public final class NodeUptime {
 
     private static Optional<Instant> processStart(ReadClient client, NodeAddress node) {
         try {
-            return Optional.of(ProcessStart.of(client, node));
-        } catch (RequestFailedException _) {
-            return Optional.empty();
-        }
-    }
-
-    /// Rounds up, because the server tells whole seconds.
-    private static Optional<Instant> time(ReadClient client, NodeAddress node) {
-        try {
-            long seconds = client.health(node).path("server_time_utc").asLong(0);
-            return seconds > 0 && seconds < Instant.MAX.getEpochSecond()
-                    ? Optional.of(Instant.ofEpochSecond(seconds + 1))
-                    : Optional.empty();
+            return Optional.of(ProcessStart.stamp(client, node));
         } catch (RequestFailedException _) {
             return Optional.empty();
         }

@@ -4,8 +4,10 @@ import dev.reseat.client.http.CountedStream;
 import dev.reseat.client.http.ReadClient;
 import dev.reseat.client.http.ReadRequest;
 import dev.reseat.client.http.RequestFailedException;
+import dev.reseat.client.http.ServerClock;
 import dev.reseat.client.http.ServerJson;
 import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.ServerTime;
 import dev.reseat.vault.answer.VaultFailure;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -29,8 +31,21 @@ public final class ProcessStart {
 
     private ProcessStart() {}
 
+    /// Reads the start, and then the node's clock for its age.
+    public static ServerTime of(ReadClient client, NodeAddress node) throws RequestFailedException {
+        Instant start = stamp(client, node);
+        Optional<Instant> now = ServerClock.time(client.health(node));
+        if (now.isEmpty()) {
+            throw new RequestFailedException(
+                    new VaultFailure.NotFound(
+                            ReadRequest.get(node, "sys/health").tried(),
+                            "no server_time_utc in the answer"));
+        }
+        return ServerTime.of(start, now.get());
+    }
+
     /// Reads the node's own value. A node that would forward the request has none.
-    public static Instant of(ReadClient client, NodeAddress node) throws RequestFailedException {
+    static Instant stamp(ReadClient client, NodeAddress node) throws RequestFailedException {
         // The path exists in the root only, whatever the current namespace is.
         ReadRequest question =
                 ReadRequest.get(node, PATH).query("format", "prometheus").unforwarded();

@@ -1,6 +1,7 @@
 package dev.reseat.client.read;
 
 import dev.reseat.client.http.ReadClient;
+import dev.reseat.client.http.ServerClock;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.Probe;
@@ -8,6 +9,7 @@ import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.traits.ServerTraits;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,27 +18,36 @@ import java.util.function.Supplier;
 /// Remembers mounts without a backend. If a reload revives one, its server can't write for it until another node is active,
 /// also after further reloads, and no answer shows that (Vault, and OpenBao up to 2.6). Thread-safe.
 public record RevivedMounts(
-        ReadClient client, Supplier<ServerTraits> traits, Map<Place, Seen> seen) {
+        ReadClient client,
+        Supplier<ServerTraits> traits,
+        InstantSource clock,
+        Map<Place, Seen> seen) {
     record Place(NodeAddress node, MountLocation mount) {}
 
     /// A mount that was found unable to save.
-    ///
-    /// @param active a time at which the node was active and the mount couldn't save
-    /// @param accessor tells a mount from a later one at its path; empty if unknown
-    public record Seen(Instant active, String accessor) {}
+    sealed interface Seen {
+        /// Tells a mount from a later one at its path. Empty if unknown.
+        String accessor();
 
-    public RevivedMounts(ReadClient client, Supplier<ServerTraits> traits) {
-        this(client, traits, new ConcurrentHashMap<>());
+        /// @param activeSince by the node's clock
+        record InTerm(Instant activeSince, String accessor) implements Seen {}
+
+        /// @param at a time at which the node was active, by this computer's clock
+        record InJournal(Instant at, String accessor) implements Seen {}
+    }
+
+    public RevivedMounts(ReadClient client, Supplier<ServerTraits> traits, InstantSource clock) {
+        this(client, traits, clock, new ConcurrentHashMap<>());
     }
 
     /// Returns a view of the same data whose probes have another time limit.
     public RevivedMounts within(Duration limit) {
-        return new RevivedMounts(client.probingWithin(limit), traits, seen);
+        return new RevivedMounts(client.probingWithin(limit), traits, clock, seen);
     }
 
     /// Adds what an earlier session found out.
-    public void recall(NodeAddress node, MountLocation mount, Seen then) {
-        seen.putIfAbsent(new Place(node, mount), then);
+    public void recall(NodeAddress node, MountLocation mount, String accessor, Instant then) {
+        seen.putIfAbsent(new Place(node, mount), new Seen.InJournal(then, accessor));
     }
 
     /// Probes a mount. Corrects the result for a mount that was revived since its node became active.
@@ -50,7 +61,8 @@ public record RevivedMounts(
         Seen before = seen.get(place);
         if (probe instanceof Probe.Down d && d.noBackend()) {
             client.activeSince(node)
-                    .ifPresent(since -> seen.put(place, new Seen(since, accessor(at, place))));
+                    .ifPresent(
+                            since -> seen.put(place, new Seen.InTerm(since, accessor(at, place))));
         } else if (probe instanceof Probe.Serves && before != null) {
             Optional<Instant> since = client.activeSince(node);
             String accessor = accessor(at, place);
@@ -59,12 +71,25 @@ public record RevivedMounts(
                             || before.accessor().isEmpty()
                             || accessor.equals(before.accessor());
             // Only a later activation clears the mark. An unknown one doesn't.
-            if (same && since.filter(s -> s.isAfter(before.active())).isEmpty()) {
+            if (same && since.filter(s -> isLaterTerm(s, before, node)).isEmpty()) {
                 return new Probe.CannotSave();
             }
             seen.remove(place);
         }
         return probe;
+    }
+
+    private boolean isLaterTerm(Instant activeSince, Seen before, NodeAddress node) {
+        return switch (before) {
+            case Seen.InTerm term -> activeSince.isAfter(term.activeSince());
+            case Seen.InJournal entry -> {
+                // Before the request, so that a slow answer doesn't make the activation look later.
+                Instant now = clock.instant();
+                yield ServerClock.activeFor(client, node, activeSince)
+                        .filter(age -> now.minus(age).isAfter(entry.at()))
+                        .isPresent();
+            }
+        };
     }
 
     private static String accessor(NodeMountReader at, Place place) {

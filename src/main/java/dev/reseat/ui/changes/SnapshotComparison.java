@@ -200,17 +200,13 @@ final class SnapshotComparison {
     private void node(Node was, Node is) {
         Subject subject = Subject.of(is);
         add(subject, Aspect.ROLE, was.role().label(), is.role().label());
-        String seen = NodeBadge.of(is, then(now)).word();
-        if (!add(subject, Aspect.SEEN, NodeBadge.of(was, then(before)).word(), seen)) {
+        String seen = NodeBadge.of(is).word();
+        if (!add(subject, Aspect.SEEN, NodeBadge.of(was).word(), seen)) {
             add(subject, Aspect.SEAL, was.seal().label(), is.seal().label());
         }
         if (!was.version().isEmpty() && !is.version().isEmpty()) {
             add(subject, Aspect.VERSION, was.version(), is.version());
         }
-    }
-
-    private static Instant then(Assessment of) {
-        return of.snapshot().nodes().whenRead().orElseThrow();
     }
 
     /// Skips the leader, which the nodes already show, and the lag, which changes on every read.

@@ -8,7 +8,6 @@ import dev.reseat.ui.kit.card.Fact;
 import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.text.BadgeText;
-import dev.reseat.ui.text.Durations;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeBadge;
 import dev.reseat.ui.text.Tone;
@@ -66,11 +65,6 @@ record NodeFacts(
                         n -> n.name().equals(node.name())));
     }
 
-    private static String echo(Node node, Instant now) {
-        Instant echo = node.lastEcho();
-        return echo == null ? "" : Durations.text(echo, now);
-    }
-
     private static List<Fact> facts(
             ClusterSnapshot snapshot, Node node, List<Fact> start, Instant now) {
         Facts facts = new Facts();
@@ -83,7 +77,7 @@ record NodeFacts(
                         "details.asked",
                         node.asked().equals(node.published()) ? "" : node.asked().value())
                 .add("cluster", "details.cluster", node.clusterAddress())
-                .add("echo", "nodes.echo", echo(node, now));
+                .add("echo", "nodes.echo", NodeBadge.heartbeat(node, snapshot, now).orElse(""));
         start.forEach(facts::add);
         snapshot.raft().known().ifPresent(r -> raft(r, node, facts));
         return facts.all();

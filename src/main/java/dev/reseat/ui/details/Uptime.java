@@ -8,6 +8,7 @@ import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.SealStatus;
+import dev.reseat.vault.answer.ServerTime;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
@@ -35,18 +36,22 @@ final class Uptime extends BackgroundQuery<Optional<Uptime.Result>> {
     /// A node's answer.
     ///
     /// @param start its start time, or why it didn't report it
-    record Result(NodeAddress node, Part<Instant> start, Instant at, ZoneId zone) {
+    record Result(NodeAddress node, Part<ServerTime> start, Instant at, ZoneId zone) {
         /// Returns start time and uptime as of the answer, or why the node didn't report them.
         List<Fact> facts(Instant now) {
-            return start instanceof Part.Unreadable<Instant> u
+            return start instanceof Part.Unreadable<ServerTime> u
                     ? List.of(unseen(u.why()))
                     : start.known().map(since -> facts(since, now)).orElse(List.of());
         }
 
-        private List<Fact> facts(Instant since, Instant now) {
+        private List<Fact> facts(ServerTime since, Instant now) {
             String source = Messages.text("details.start.source", node.value(), seconds(at));
             return List.of(
-                    new Fact("start", Messages.text("details.start"), seconds(since), source),
+                    new Fact(
+                            "start",
+                            Messages.text("details.start"),
+                            seconds(since.stamp()),
+                            source),
                     new Fact(
                             "uptime",
                             Messages.text("details.start.span"),
@@ -54,8 +59,8 @@ final class Uptime extends BackgroundQuery<Optional<Uptime.Result>> {
                             source));
         }
 
-        private String span(Instant since, Instant now) {
-            String span = Durations.span(Duration.between(since, at));
+        private String span(ServerTime since, Instant now) {
+            String span = Durations.span(since.age());
             return Duration.between(at, now).compareTo(FRESH) < 0
                     ? span
                     : Messages.text("details.start.then", span, Durations.text(at, now));

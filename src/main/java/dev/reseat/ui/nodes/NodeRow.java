@@ -4,13 +4,14 @@ import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.table.Row;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.CommonAddress;
-import dev.reseat.ui.text.Durations;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeBadge;
 import dev.reseat.ui.text.NodeNames;
+import dev.reseat.vault.answer.ServerTime;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Node;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /// A row of the Nodes table.
 ///
@@ -23,16 +24,18 @@ record NodeRow(
             Node node, Assessment assessment, Instant now, CommonAddress common, NodeNames names) {
         return new NodeRow(
                 node,
-                echo(node, now),
+                NodeBadge.heartbeat(node, assessment.snapshot(), now)
+                        .orElse(Messages.text("mounts.nothing")),
                 NodeBadge.of(node, assessment),
                 Membership.of(node, assessment.snapshot().raft()),
                 address(node, common.without(node.published().value())),
                 names.shorten(node.name()));
     }
 
-    private static String echo(Node node, Instant now) {
-        Instant last = node.lastEcho();
-        return last == null ? Messages.text("mounts.nothing") : Durations.text(last, now);
+    /// The time of its last echo, by the active node's clock.
+    @Nullable Instant lastEcho() {
+        ServerTime last = node.lastEcho();
+        return last == null ? null : last.stamp();
     }
 
     /// The API address, with the address used for requests if that differs.

@@ -84,11 +84,11 @@ public final class NodesModel {
                 Column.version("version", "nodes.version", 62, (NodeRow r) -> r.node().version()),
                 Column.code("echo", "nodes.echo", 80, NodeRow::echo)
                         .ordered(
-                                r -> r.node().lastEcho(),
+                                NodeRow::lastEcho,
                                 Comparator.nullsFirst(Comparator.<Instant>reverseOrder()))
                         .exportedAs("Last echo")
                         .field("last_echo")
-                        .written(r -> r.node().lastEcho()),
+                        .written(NodeRow::lastEcho),
                 Column.words("raft", "nodes.raft", 126, (NodeRow r) -> r.raft().text())
                         .ordered(r -> r.raft().behind(), Comparator.<Long>naturalOrder()),
                 Column.code("address", "nodes.address", 90, NodeRow::address)

@@ -10,7 +10,6 @@ import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Node;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -56,12 +55,11 @@ public record OpenConnection(
     private static List<BadgeText> problems(Health health, List<Health.Concern> concerns) {
         Assessment now = health.now();
         Part<List<Node>> nodes = now.snapshot().nodes();
-        Instant readAt = nodes.whenRead().orElse(Instant.EPOCH);
         long unhealthy =
                 Stream.concat(
                                 health.nodesDown().stream(),
                                 nodes.known().orElse(List.of()).stream()
-                                        .filter(node -> NodeBadge.of(node, readAt).bad())
+                                        .filter(node -> NodeBadge.of(node).bad())
                                         .map(Node::name))
                         .distinct()
                         .count();

@@ -7,9 +7,12 @@ import java.time.Instant;
 public final class Durations {
     private Durations() {}
 
-    /// Formats an age, such as `38 s ago`. A time in the future counts as just now, because clocks can differ.
+    /// Formats an age, such as `38 s ago`. A time in the future counts as just now, because the clock can be set back.
     public static String text(Instant then, Instant now) {
-        Duration since = Duration.between(then, now);
+        return ago(Duration.between(then, now));
+    }
+
+    static String ago(Duration since) {
         return since.toSeconds() < 1
                 ? Messages.text("time.now")
                 : Messages.text("time.ago", span(since));

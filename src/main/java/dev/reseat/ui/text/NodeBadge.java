@@ -1,5 +1,6 @@
 package dev.reseat.ui.text;
 
+import dev.reseat.vault.answer.ServerTime;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
@@ -23,8 +24,7 @@ public final class NodeBadge {
 
     /// Returns the badge for the most serious problem: the node's own, then mounts that are down there, differ or are unknown.
     public static BadgeText of(Node node, Assessment assessment) {
-        Instant readAt = assessment.snapshot().nodes().whenRead().orElse(Instant.EPOCH);
-        BadgeText own = of(node, readAt);
+        BadgeText own = of(node);
         NodeMounts mounts = assessment.at(node);
         if (own.tone() == Tone.NEUTRAL && assessment.snapshot().absent(node)) {
             return new BadgeText(
@@ -70,14 +70,12 @@ public final class NodeBadge {
     }
 
     /// Returns the badge for the most serious problem of the node itself: sealed, then not reached, then a late echo.
-    ///
-    /// @param readAt when the nodes were read; echoes are compared with this time
-    public static BadgeText of(Node node, Instant readAt) {
+    public static BadgeText of(Node node) {
         if (node.seal().closed()) {
             return new BadgeText(node.seal().label(), Tone.DANGER, "");
         }
-        Instant echo = node.lastEcho();
-        boolean recentEcho = echo != null && Duration.between(echo, readAt).compareTo(STALE) <= 0;
+        ServerTime echo = node.lastEcho();
+        boolean recentEcho = echo != null && echo.age().compareTo(STALE) <= 0;
         if (lacksRoute(node) && (recentEcho || node.active())) {
             return new BadgeText(
                     Messages.text("node.noRoute"),
@@ -93,7 +91,7 @@ public final class NodeBadge {
         }
         if (echo != null && !recentEcho) {
             return new BadgeText(
-                    Messages.text("node.lateEcho"), Tone.ATTENTION, Durations.text(echo, readAt));
+                    Messages.text("node.lateEcho"), Tone.ATTENTION, Durations.ago(echo.age()));
         }
         return node.way() == Node.Way.PASSED_ON
                 ? new BadgeText(
@@ -101,6 +99,13 @@ public final class NodeBadge {
                         Tone.SUCCESS,
                         Messages.text("node.passedOn", node.asked()))
                 : new BadgeText(Messages.text("node.answers"), Tone.SUCCESS, "");
+    }
+
+    /// Formats the age of a node's last heartbeat. Empty if it has none.
+    public static Optional<String> heartbeat(Node node, ClusterSnapshot snapshot, Instant now) {
+        Instant readAt = snapshot.nodes().whenRead().orElse(now);
+        return Optional.ofNullable(node.lastEcho())
+                .map(echo -> Durations.text(echo.local(readAt), now));
     }
 
     private static boolean lacksRoute(Node node) {
@@ -119,9 +124,8 @@ public final class NodeBadge {
 
     /// Returns the nodes that serve, as far as the cluster tells, but have no route from here.
     public static List<Node> withoutRoute(ClusterSnapshot snapshot) {
-        Instant readAt = snapshot.nodes().whenRead().orElse(Instant.EPOCH);
         return snapshot.nodes().known().orElse(List.of()).stream()
-                .filter(n -> lacksRoute(n) && !of(n, readAt).bad())
+                .filter(n -> lacksRoute(n) && !of(n).bad())
                 .toList();
     }
 }

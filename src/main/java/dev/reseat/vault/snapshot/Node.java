@@ -2,8 +2,8 @@ package dev.reseat.vault.snapshot;
 
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.SealStatus;
+import dev.reseat.vault.answer.ServerTime;
 import dev.reseat.vault.answer.VaultFailure;
-import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,7 @@ public record Node(
         NodeRole role,
         SealStatus seal,
         String version,
-        @Nullable Instant lastEcho,
+        @Nullable ServerTime lastEcho,
         @Nullable VaultFailure trouble,
         String clusterAddress,
         Way way) {
@@ -49,7 +49,7 @@ public record Node(
             NodeRole role,
             SealStatus seal,
             String version,
-            @Nullable Instant lastEcho,
+            @Nullable ServerTime lastEcho,
             @Nullable VaultFailure trouble,
             String clusterAddress) {
         this(
@@ -71,7 +71,7 @@ public record Node(
             NodeAddress address,
             NodeRole role,
             String version,
-            @Nullable Instant lastEcho,
+            @Nullable ServerTime lastEcho,
             String clusterAddress) {
         SealStatus seal = SealStatus.UNKNOWN;
         return new Node(
@@ -101,6 +101,11 @@ public record Node(
                 trouble,
                 clusterAddress,
                 way);
+    }
+
+    public Node echoed(ServerTime echo) {
+        return new Node(
+                name, apiAddress, asked, role, seal, version, echo, trouble, clusterAddress, way);
     }
 
     public Node failed(VaultFailure why) {

@@ -21,12 +21,16 @@ import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.traits.ServerTraits.Standbys;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import mockwebserver3.MockResponse;
 import mockwebserver3.RecordedRequest;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NodesReaderTest {
     private static final String HEALTH = "/v1/sys/health";
@@ -154,14 +158,18 @@ class NodesReaderTest {
     }
 
     /// A node that was stopped for a while can go on calling itself active (Vault 2.0).
-    @Test
-    void ofTwoActiveNodesTheOneThatTookOverCounts() throws IOException {
+    @ParameterizedTest
+    @ValueSource(ints = {0, -7, 7})
+    void ofTwoActiveNodesTheOneThatTookOverCounts(int minutesAhead) throws IOException {
         try (Replay next = new Replay()) {
+            Instant now = Instant.parse("2026-12-23T10:00:00Z");
+            Instant nowAtNext = now.plus(Duration.ofMinutes(minutesAhead));
             played.list(next.address());
-            PlayedCluster.health(next, false);
-            String leader = "{\"is_self\":true,\"active_time\":\"2026-12-23T10:0%d:00.5Z\"}";
-            played.answer("sys/leader", leader.formatted(1));
-            next.play("GET", "/v1/sys/leader", 200, leader.formatted(2));
+            PlayedCluster.health(played.server(), false, now);
+            PlayedCluster.health(next, false, nowAtNext);
+            String leader = "{\"is_self\":true,\"active_time\":\"%s\"}";
+            played.answer("sys/leader", leader.formatted(now.minusSeconds(120)));
+            next.play("GET", "/v1/sys/leader", 200, leader.formatted(nowAtNext.minusSeconds(60)));
 
             List<Node> nodes = played.cluster(Namespace.ROOT).readNodes().known().orElseThrow();
 

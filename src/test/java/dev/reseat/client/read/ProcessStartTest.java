@@ -8,6 +8,7 @@ import dev.reseat.client.PlayedCluster;
 import dev.reseat.client.http.ServerJson;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.ServerTime;
 import dev.reseat.vault.answer.VaultFailure;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -35,16 +36,17 @@ class ProcessStartTest {
 
     @AutoClose private final PlayedCluster played = new PlayedCluster();
 
-    private Part<Instant> asked(int status, String body) {
+    private Part<ServerTime> asked(int status, String body) {
         played.server().play("GET", METRICS, status, body);
+        PlayedCluster.health(played.server(), false, Instant.parse("2026-11-30T18:00:00Z"));
         return asked();
     }
 
-    private Part<Instant> asked() {
+    private Part<ServerTime> asked() {
         return played.cluster(new Namespace("team1")).readStart(played.server().address());
     }
 
-    private static VaultFailure why(Part<Instant> part) {
+    private static VaultFailure why(Part<ServerTime> part) {
         return assertInstanceOf(Part.Unreadable.class, part).why();
     }
 
@@ -54,8 +56,9 @@ class ProcessStartTest {
                 Instant.parse("2026-11-30T17:39:30.740Z"),
                 asked(200, BEFORE + LINE + "process_virtual_memory_bytes 2.161718272e+11\n")
                         .known()
-                        .orElseThrow());
-        RecordedRequest request = played.server().asked().getLast();
+                        .orElseThrow()
+                        .stamp());
+        RecordedRequest request = played.server().asked().getFirst();
         assertEquals("format=prometheus", request.getUrl().query());
         assertEquals("s.test", request.getHeaders().get("X-Vault-Token"));
         assertEquals("true", request.getHeaders().get("X-Vault-No-Request-Forwarding"));
@@ -63,6 +66,19 @@ class ProcessStartTest {
                 null,
                 request.getHeaders().get("X-Vault-Namespace"),
                 "400 operation unavailable in namespaces");
+    }
+
+    @Test
+    void itsAgeIsByTheNodesOwnClock() {
+        assertEquals(20, asked(200, LINE).known().orElseThrow().age().toMinutes());
+    }
+
+    @Test
+    void withoutTheNodesClockNoAgeIsGuessed() {
+        played.server().play("GET", METRICS, 200, LINE);
+        PlayedCluster.health(played.server(), false);
+
+        assertInstanceOf(VaultFailure.NotFound.class, why(asked()));
     }
 
     @Test
@@ -85,12 +101,12 @@ class ProcessStartTest {
 
     @Test
     void aTokenWithoutTheRightIsToldWhichItLacks() {
-        Part<Instant> part = asked(403, PlayedCluster.DENIED);
+        Part<ServerTime> part = asked(403, PlayedCluster.DENIED);
 
         assertInstanceOf(VaultFailure.Denied.class, why(part));
         assertEquals(
                 "the token lacks read on sys/metrics",
-                ((Part.Unreadable<Instant>) part).why().brief());
+                ((Part.Unreadable<ServerTime>) part).why().brief());
     }
 
     @Test

@@ -9,11 +9,17 @@ import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.traits.Product;
+import dev.reseat.vault.traits.ServerVersion;
+import dev.reseat.vault.traits.TraitsTable;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A mount whose program was missing when its node became active can't save, however often it is reloaded
 /// (hashicorp/vault#23159, seen on Vault 1.19, 1.21 and 2.0).
@@ -76,15 +82,40 @@ class RevivedMountsTest {
         assertEquals(new Probe.CannotSave(), probe(vault, 200, HELP));
     }
 
-    @Test
-    void anEarlierSessionCountsWhileTheSameNodeIsActive() {
-        Instant begun = Instant.parse("2026-12-23T15:30:00Z");
-        Cluster vault = vault();
-        vault.recallUnsaved(vault.entry(), DOCS, "docs_1", begun);
+    /// The journal has this computer's times. Its run began two minutes after the node became active.
+    private Cluster afterAnEarlierSession(int minutesAhead) {
+        Duration ahead = Duration.ofMinutes(minutesAhead);
+        Instant now = Instant.parse("2026-12-23T15:20:00Z");
+        PlayedCluster.health(played.server(), false, now);
+        Cluster vault =
+                played.cluster(
+                        Namespace.ROOT,
+                        TraitsTable.of(Product.VAULT_COMMUNITY, ServerVersion.of("2.0.1")),
+                        InstantSource.fixed(now.plus(ahead)));
+        vault.recallUnsaved(
+                vault.entry(), DOCS, "docs_1", Instant.parse("2026-12-23T15:11:15Z").plus(ahead));
+        return vault;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, -7, 7})
+    void anEarlierSessionCountsWhileTheSameNodeIsActive(int minutesAhead) {
+        Cluster vault = afterAnEarlierSession(minutesAhead);
         assertEquals(new Probe.CannotSave(), probe(vault, 200, HELP));
 
-        activeSince("2026-12-23T16:00:00Z");
+        activeSince("2026-12-23T15:13:00Z");
         assertEquals(new Probe.Serves(), probe(vault, 200, HELP));
+    }
+
+    @Test
+    void anEarlierSessionCountsUnlessTheActiveNodeTellsItsTime() {
+        Cluster vault = afterAnEarlierSession(0);
+        activeSince("2026-12-23T15:13:00Z");
+
+        PlayedCluster.health(played.server(), false);
+        assertEquals(new Probe.CannotSave(), probe(vault, 200, HELP));
+        PlayedCluster.health(played.server(), true, Instant.parse("2026-12-23T15:20:00Z"));
+        assertEquals(new Probe.CannotSave(), probe(vault, 200, HELP), "a standby's clock");
     }
 
     @Test

@@ -56,7 +56,7 @@ class ForwardPlanTest {
                                                                         n.apiAddress(),
                                                                         n.role(),
                                                                         n.version(),
-                                                                        Example.START,
+                                                                        Example.ECHO,
                                                                         n.clusterAddress())
                                                                 .routed(
                                                                         n.apiAddress(),

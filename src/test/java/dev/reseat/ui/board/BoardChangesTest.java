@@ -146,7 +146,9 @@ class BoardChangesTest {
 
     @Test
     void aStandbyWhoseEchoWasOldWhenItWasReadIsCalledLate() {
-        show(SampleCluster.full().withNodes(known(SampleNodes.all())));
+        show(
+                SampleCluster.full()
+                        .withNodes(SampleNodes.silentUntil(SampleCluster.READ.plusSeconds(60))));
         assertEquals(List.of("bao-1", "bao-2", "bao-3"), late());
     }
 

@@ -328,7 +328,7 @@ class DetailsCardsTest extends DetailsSetup {
                         n.role(),
                         seal,
                         n.version(),
-                        SampleCluster.READ.minusSeconds(silentFor),
+                        SampleNodes.echo(silentFor),
                         null,
                         n.clusterAddress()));
     }

@@ -11,6 +11,7 @@ import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.SealStatus;
+import dev.reseat.vault.answer.ServerTime;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
@@ -33,13 +34,18 @@ class UptimeTest extends DetailsSetup {
     private final List<NodeAddress> asked = new ArrayList<>();
 
     UptimeTest() {
-        says(new Part.Known<>(START, SampleCluster.READ));
+        says(started(START, SampleCluster.READ));
         connect();
         hold();
         picture(SampleCluster.full());
     }
 
-    private void says(Part<Instant> start) {
+    /// @param now by the node's clock
+    private static Part<ServerTime> started(Instant start, Instant now) {
+        return new Part.Known<>(ServerTime.of(start, now), SampleCluster.READ);
+    }
+
+    private void says(Part<ServerTime> start) {
         cluster.starting(node -> {
             asked.add(node);
             return start;
@@ -105,12 +111,20 @@ class UptimeTest extends DetailsSetup {
     void itIsAskedAgainWhereAPersonReadsAgain() {
         open(2);
         run();
-        says(new Part.Known<>(START.plusSeconds(60), SampleCluster.READ));
+        says(started(START.plusSeconds(60), SampleCluster.READ));
         model.askRaw();
         run();
         assertEquals(List.of(address(2), address(2)), asked);
         assertEquals("21 Nov 2026, 14:03:11", fact().orElseThrow().value());
         assertEquals("2 days", span());
+    }
+
+    @Test
+    void theUptimeIsByTheNodesOwnClock() {
+        says(started(START, START.plus(Duration.ofMinutes(3))));
+        open(2);
+        run();
+        assertEquals("3 min", span());
     }
 
     @Test

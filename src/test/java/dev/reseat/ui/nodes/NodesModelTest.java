@@ -68,7 +68,7 @@ class NodesModelTest {
         now = now.plusSeconds(60);
         model.tick();
         assertEquals("reachable", row("bao-3").seen().word(), "nobody has read since");
-        snapshots.publish(SampleCluster.full().withNodes(new Part.Known<>(SampleNodes.all(), now)));
+        snapshots.publish(SampleCluster.full().withNodes(SampleNodes.silentUntil(now)));
         assertEquals("late heartbeat", row("bao-3").seen().word());
         assertEquals("late echo", model.table().data().column("seen").value().apply(row("bao-3")));
     }

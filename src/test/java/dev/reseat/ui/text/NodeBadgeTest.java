@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.Example;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.ServerTime;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;
@@ -16,6 +17,8 @@ import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.ExternalMounts.Row;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -68,6 +71,23 @@ class NodeBadgeTest {
                         .withNodes(Example.known(nodes));
 
         assertEquals(Tone.ATTENTION, NodeBadge.of(dropped, Assessment.of(snapshot)).tone());
+    }
+
+    @Test
+    void aHeartbeatIsLateByItsAgeWhateverThisComputersClockSays() {
+        Instant behind = Example.START.minusSeconds(20);
+        Instant ahead = Example.START.plusSeconds(20);
+
+        assertEquals(Tone.SUCCESS, echoed(behind, 4).tone());
+        assertEquals(
+                new BadgeText("late heartbeat", Tone.ATTENTION, "16 s ago"), echoed(ahead, 16));
+    }
+
+    private static BadgeText echoed(Instant stamp, int age) {
+        return NodeBadge.of(
+                Example.threeNodes()
+                        .getLast()
+                        .echoed(new ServerTime(stamp, Duration.ofSeconds(age))));
     }
 
     /// A tooltip with thousands of paths would block the window while it is laid out.

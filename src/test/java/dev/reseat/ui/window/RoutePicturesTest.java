@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeClock;
 import dev.reseat.fakes.LivingCluster;
+import dev.reseat.fakes.SampleNodes;
 import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.FailedRequest;
@@ -41,9 +42,8 @@ class RoutePicturesTest {
                                                                         n.version(),
                                                                         n.active()
                                                                                 ? null
-                                                                                : whole.nodes()
-                                                                                        .whenRead()
-                                                                                        .orElseThrow(),
+                                                                                : SampleNodes.echo(
+                                                                                        0),
                                                                         n.clusterAddress())
                                                                 .routed(
                                                                         n.apiAddress(),

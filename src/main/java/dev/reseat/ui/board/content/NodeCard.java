@@ -1,7 +1,6 @@
 package dev.reseat.ui.board.content;
 
 import dev.reseat.ui.text.BadgeText;
-import dev.reseat.ui.text.Durations;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeBadge;
 import dev.reseat.vault.address.NodeAddress;
@@ -10,6 +9,7 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Node;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /// A node on the board at a point in time.
 ///
@@ -34,12 +34,11 @@ public record NodeCard(
 
     public static boolean anyProblem(Assessment assessment) {
         return assessment.snapshot().nodes().known().orElse(List.of()).stream()
-                .anyMatch(n -> hasProblem(n, assessment));
+                .anyMatch(NodeCard::hasProblem);
     }
 
-    private static boolean hasProblem(Node node, Assessment assessment) {
-        Instant readAt = assessment.snapshot().nodes().whenRead().orElse(Instant.EPOCH);
-        return NodeBadge.of(node, readAt).bad();
+    private static boolean hasProblem(Node node) {
+        return NodeBadge.of(node).bad();
     }
 
     private static NodeCard of(Node node, Assessment assessment, Instant now) {
@@ -47,8 +46,8 @@ public record NodeCard(
         boolean runsPlugins =
                 (node.active() || assessment.snapshot().traits().othersRunPlugins())
                         && !node.seal().closed();
-        boolean problem = hasProblem(node, assessment);
-        Instant echo = node.lastEcho();
+        boolean problem = hasProblem(node);
+        Optional<String> echo = NodeBadge.heartbeat(node, assessment.snapshot(), now);
         if (node.unrouted() && !seen.bad()) {
             return new NodeCard(
                     node.apiAddress(),
@@ -59,13 +58,13 @@ public record NodeCard(
                     runsPlugins,
                     problem);
         }
-        if (node.failure().isPresent() && echo != null) {
+        if (node.failure().isPresent() && echo.isPresent()) {
             return new NodeCard(
                     node.apiAddress(),
                     node.name(),
                     Messages.text("board.pair", node.role().label(), seen.word()),
                     seen,
-                    Messages.text("board.echo", Durations.text(echo, now)),
+                    Messages.text("board.echo", echo.get()),
                     runsPlugins,
                     problem);
         }
