@@ -65,10 +65,16 @@ public final class RaftCluster implements AutoCloseable {
         return start(name, binary, extra, Layout.RELAYED, size);
     }
 
+    /// Starts a cluster whose nodes announce relays that lead to listeners with TLS. Clients must trust [NodeCertificate].
+    public static RaftCluster relayedWithTls(String name, ServerBinary binary) {
+        return start(name, binary, "", Layout.RELAYED_TLS);
+    }
+
     /// The way by which clients reach the nodes. A test's own requests always go to a plain listener.
     enum Layout {
         DIRECT,
         RELAYED,
+        RELAYED_TLS,
         BALANCED,
         /// Pods with TLS that announce closed ports.
         PODS,
@@ -78,11 +84,16 @@ public final class RaftCluster implements AutoCloseable {
         MACHINES;
 
         boolean relayed() {
-            return this == RELAYED || this == RELAYED_PODS;
+            return this == RELAYED || this == RELAYED_TLS || this == RELAYED_PODS;
         }
 
         boolean tls() {
-            return this == PODS || this == MACHINES;
+            return this == RELAYED_TLS || this == PODS || this == MACHINES;
+        }
+
+        /// Returns true if clients can't dial the nodes from this machine.
+        boolean remote() {
+            return this == PODS || this == RELAYED_PODS || this == MACHINES;
         }
     }
 
@@ -132,16 +143,18 @@ public final class RaftCluster implements AutoCloseable {
                 URI.create(
                         switch (layout) {
                             case DIRECT, RELAYED -> "http://127.0.0.1:" + entry;
+                            case RELAYED_TLS -> "https://127.0.0.1:" + entry;
                             case BALANCED -> "http://127.0.0.1:" + balancerPort;
                             case PODS -> "https://127.0.0.1:" + LoopbackPorts.one();
                             case RELAYED_PODS -> "http://127.0.0.1:" + LoopbackPorts.one();
                             case MACHINES ->
                                     "https://" + hostName + NodeCertificate.DOMAIN + ":" + entry;
                         });
+        int tlsPort = layout == Layout.RELAYED_TLS ? LoopbackPorts.one() : entry;
         String listener =
                 layout.tls()
                         ? NodeConfiguration.tlsListener(
-                                NodeCertificate.pair(), entry, LoopbackPorts.one())
+                                NodeCertificate.pair(), tlsPort, LoopbackPorts.one())
                         : "";
         // Raft reaches only the last node through its relay, so that a pause of this process costs
         // no quorum.
@@ -156,9 +169,7 @@ public final class RaftCluster implements AutoCloseable {
                         announced,
                         index == ports.size() / 2 - 1 ? raftPort : clusterPort,
                         listener + extra);
-        boolean here =
-                layout == Layout.DIRECT || layout == Layout.RELAYED || layout == Layout.BALANCED;
-        if (!here) {
+        if (layout.remote()) {
             // The charts leave this header off. The one with the raft ID stays, because the tests'
             // own requests need it.
             configuration = configuration.replace("enable_response_header_hostname = true\n", "");
@@ -170,9 +181,11 @@ public final class RaftCluster implements AutoCloseable {
                 List.of("-config=server.hcl"),
                 layout.relayed()
                         ? new ServerNode.Relays(
-                                new TcpRelay(entry, port), new TcpRelay(raftPort, clusterPort))
+                                new TcpRelay(entry, layout.tls() ? tlsPort : port),
+                                new TcpRelay(raftPort, clusterPort),
+                                announced)
                         : null,
-                here ? null : new ServerNode.Host(hostName, announced, entry));
+                layout.remote() ? new ServerNode.Host(hostName, announced, entry) : null);
     }
 
     private static RaftCluster started(ServerFolder folder, List<ServerNode> nodes) {
@@ -262,6 +275,11 @@ public final class RaftCluster implements AutoCloseable {
     /// Setup steps at the active node with the root token.
     public ServerSetUp setUp() {
         return new ServerSetUp(api());
+    }
+
+    /// Puts a VPN with this round trip before the relays that clients use. Raft and the tests' own requests stay fast.
+    public void delay(Duration roundTrip) {
+        nodes.forEach(node -> node.relay().delay(roundTrip));
     }
 
     /// Installs plugins on all nodes, and adds them to the catalog.

@@ -41,7 +41,7 @@ public final class ServerNode {
 
     /// @param api the relay that clients use
     /// @param raft the relay that other nodes use
-    record Relays(TcpRelay api, TcpRelay raft) {}
+    record Relays(TcpRelay api, TcpRelay raft, URI announced) {}
 
     ServerNode(ServerBinary binary, Path directory, int port, List<String> arguments) {
         this(binary, directory, port, arguments, null, null);
@@ -80,7 +80,7 @@ public final class ServerNode {
         if (host != null) {
             return host.announced();
         }
-        return relays == null ? address() : relays.api().address();
+        return relays == null ? address() : relays.announced();
     }
 
     /// Name of its pod or machine, in clusters that can't be dialed: `vault-0`.

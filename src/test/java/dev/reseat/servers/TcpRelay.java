@@ -1,5 +1,6 @@
 package dev.reseat.servers;
 
+import dev.reseat.real.fixtures.WallClock;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -18,7 +19,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Forwards all traffic between clients and a node, and can delay it or damage the answer to a reload.
+/// Forwards all traffic between clients and a node, and can delay it like a VPN, hold it back, or damage the answer to a
+/// reload.
 public final class TcpRelay {
     /// Damage to an answer.
     public enum Harm {
@@ -33,7 +35,11 @@ public final class TcpRelay {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     /// A client's connection and the matching one to the node.
-    private record Line(Socket client, Socket server) {
+    private record Line(Socket client, Socket server, Duration roundTrip) {
+        OutputStream toward(Socket receiver) throws IOException {
+            return DelayedOutput.of(receiver.getOutputStream(), roundTrip, new WallClock());
+        }
+
         void end() {
             TcpRelay.end(client);
             TcpRelay.end(server);
@@ -44,6 +50,7 @@ public final class TcpRelay {
     private final int target;
     private final Set<Line> lines = ConcurrentHashMap.newKeySet();
     private final Set<Line> reloads = ConcurrentHashMap.newKeySet();
+    private volatile Duration roundTrip = Duration.ZERO;
     private volatile @Nullable Harm harm;
     private volatile @Nullable ServerSocket door;
     private volatile CompletableFuture<Boolean> flowing = CompletableFuture.completedFuture(true);
@@ -62,6 +69,11 @@ public final class TcpRelay {
 
     public URI address() {
         return URI.create("http://127.0.0.1:" + port);
+    }
+
+    /// Gives new connections this round trip: half of it in each direction, and one more to connect.
+    public void delay(Duration next) {
+        roundTrip = next;
     }
 
     /// Damages the answer to the next reload; null for none.
@@ -137,7 +149,11 @@ public final class TcpRelay {
 
     private void join(Socket client) {
         try {
-            Line line = new Line(client, new Socket(InetAddress.getByAddress(LOOPBACK), target));
+            Socket server = new Socket(InetAddress.getByAddress(LOOPBACK), target);
+            // Otherwise a second piece can wait 40 ms for the first one's acknowledgment.
+            client.setTcpNoDelay(true);
+            server.setTcpNoDelay(true);
+            Line line = new Line(client, server, roundTrip);
             lines.add(line);
             start(() -> copy(line, true));
             copy(line, false);
@@ -148,7 +164,7 @@ public final class TcpRelay {
 
     private void copy(Line line, boolean answers) {
         try (InputStream from = (answers ? line.server() : line.client()).getInputStream();
-                OutputStream to = (answers ? line.client() : line.server()).getOutputStream()) {
+                OutputStream to = line.toward(answers ? line.client() : line.server())) {
             byte[] chunk = new byte[CHUNK];
             for (int n = from.read(chunk); n >= 0; n = from.read(chunk)) {
                 if (!answers && startsReload(chunk, n)) {
