@@ -57,8 +57,11 @@ final class BuiltinRound {
         summary.addRound(
                 seed,
                 problems,
-                "%4d  builtin | %s"
-                        .formatted(seed, problems.isEmpty() ? Outcome.RIGHT.label() : problems));
+                "%4d  builtin, %s | %s"
+                        .formatted(
+                                seed,
+                                Distance.of(seed).label(),
+                                problems.isEmpty() ? Outcome.RIGHT.label() : problems));
     }
 
     private static String tidy(ServerApi api, String path) {

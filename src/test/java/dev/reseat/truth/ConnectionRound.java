@@ -298,11 +298,12 @@ final class ConnectionRound {
     private String lines() {
         StringBuilder lines =
                 new StringBuilder(
-                        "%4d  %s  %s | %s | %s"
+                        "%4d  %s  %s, %s | %s | %s"
                                 .formatted(
                                         scenario.seed(),
                                         laboratory.version(),
                                         scenario.label(),
+                                        Distance.of(scenario.seed()).label(),
                                         String.join(", ", taken),
                                         Outcome.of(problems, Set.of()).label()));
         problems.forEach(p -> lines.append("\n    connections: ").append(p));

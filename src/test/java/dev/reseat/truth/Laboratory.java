@@ -45,6 +45,7 @@ final class Laboratory implements AutoCloseable {
     private RaftCluster cluster;
     private @Nullable PodCluster pods;
     private boolean worn;
+    private Distance distance = Distance.NEAR;
 
     private Laboratory(ServerBinary binary, Set<Option> options) {
         this.binary = binary;
@@ -81,6 +82,7 @@ final class Laboratory implements AutoCloseable {
                         : null;
         RaftCluster fresh =
                 pods == null ? RaftCluster.relayed(name, binary, more, size) : pods.raft();
+        fresh.delay(distance.roundTrip());
         ServerSetUp setUp = fresh.setUp();
         fresh.install(LabPlugin.all().toArray(PluginFile[]::new));
         if (binary.product() == Product.OPENBAO) {
@@ -100,6 +102,12 @@ final class Laboratory implements AutoCloseable {
 
     RaftCluster cluster() {
         return cluster;
+    }
+
+    /// Delays Reseat's way to the nodes from now on, also on a new cluster.
+    void moveTo(Distance next) {
+        distance = next;
+        cluster.delay(next.roundTrip());
     }
 
     /// Signs in at a node, or through forwards to all of them.

@@ -52,6 +52,7 @@ public final class Proof {
         Summary summary = new Summary();
         try (Laboratory laboratory = Laboratory.start(version, options)) {
             for (long seed : seeds) {
+                laboratory.moveTo(Distance.of(seed));
                 Scenario scenario = Scenario.of(seed, laboratory.product());
                 play(laboratory, logs ? scenario.unchanged() : scenario, summary);
                 if (logs) {
@@ -59,6 +60,7 @@ public final class Proof {
                 }
             }
             for (long seed : connections) {
+                laboratory.moveTo(Distance.of(seed));
                 ConnectionScenario.of(seed, laboratory.product())
                         .ifPresent(scenario -> ConnectionRound.play(laboratory, scenario, summary));
             }

@@ -397,7 +397,7 @@ record Scenario(
 
     /// Says in short what is asked for.
     String label() {
-        return "%s%s %s in %s of %d mounts%s%s%s"
+        return "%s%s %s in %s of %d mounts%s%s%s, %s"
                 .formatted(
                         move ? "MOVE " : "",
                         reach,
@@ -406,6 +406,7 @@ record Scenario(
                         mounts.size(),
                         rebuilt < 0 ? "" : ", one rebuilt",
                         migrates() ? ", migrates" : "",
-                        hasClient() ? ", client" : "");
+                        hasClient() ? ", client" : "",
+                        Distance.of(seed).label());
     }
 }

@@ -57,6 +57,8 @@ final class Summary {
         lines.add(harm("default scope", p -> p.scenario().reach() == Reach.DEFAULT));
         lines.add(harm("named scope", p -> p.scenario().reach() != Reach.DEFAULT));
         lines.add(
+                harm(Distance.FAR.label(), p -> Distance.of(p.scenario().seed()) == Distance.FAR));
+        lines.add(
                 "with a client: %d runs, %d writes; with a migration: %d runs"
                         .formatted(
                                 count(p -> p.saved() > 0),
