@@ -56,6 +56,7 @@
         <reseat.args />
         <reseat.manual>${project.build.directory}/manual</reseat.manual>
         <bench.mounts>14000</bench.mounts>
+        <bench.only />
         <truth.args>2.7.2 1 20</truth.args>
 
         <!-- Maven plugins -->
@@ -509,6 +510,7 @@
                                 <argument>-Dglass.platform=Headless</argument>
                                 <argument>-Dprism.order=sw</argument>
                                 <argument>--enable-native-access=ALL-UNNAMED</argument>
+                                <argument>-Dbench.only=${bench.only}</argument>
                                 <argument>-classpath</argument>
                                 <classpath />
                                 <argument>dev.reseat.bench.${bench}Benchmark</argument>

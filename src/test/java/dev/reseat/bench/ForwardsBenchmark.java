@@ -89,7 +89,7 @@ public final class ForwardsBenchmark {
         return shown.get();
     }
 
-    private static boolean showsAll(ClusterSnapshot snapshot) {
+    static boolean showsAll(ClusterSnapshot snapshot) {
         return snapshot.secrets().known().isPresent()
                 && snapshot.nodes().known().orElse(List.of()).stream()
                                 .filter(node -> node.seal() == SealStatus.UNSEALED)
@@ -119,7 +119,7 @@ public final class ForwardsBenchmark {
         return millisSince(begun);
     }
 
-    private static long millisSince(long begun) {
+    static long millisSince(long begun) {
         return (System.nanoTime() - begun) / 1_000_000;
     }
 }

@@ -12,15 +12,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 
 /// The packaged `reseat status --json`, beside the three lists of `bao` in the same run. Needs `packaging/image.sh` first.
 public final class StatusBenchmark {
     private static final int ROUNDS = 9;
     private static final String RESEAT = "target/image/bin/reseat status --json --data \"$DATA\"";
-    private static final String PEER =
-            "\"$BAO\" secrets list && \"$BAO\" auth list && \"$BAO\" plugin list";
+
+    /// The three lists.
+    static final String PEER =
+            "\"$CLI\" secrets list && \"$CLI\" auth list && \"$CLI\" plugin list";
 
     private StatusBenchmark() {}
 
@@ -36,7 +36,7 @@ public final class StatusBenchmark {
                         "bench-status", authority.sign("server", "-1d", 5, "ip:127.0.0.1"))) {
             Map<String, String> plain =
                     Map.of(
-                            "BAO", BaoBinary.standard().path().toString(),
+                            "CLI", BaoBinary.standard().path().toString(),
                             "BAO_ADDR", server.node().address().toString(),
                             "BAO_TOKEN", server.rootToken(),
                             "DATA", folder.resolve("reseat").toString());
@@ -60,26 +60,13 @@ public final class StatusBenchmark {
             peer.add(run(environment, PEER));
             reseat.add(run(environment, "exec " + RESEAT));
         }
-        DoubleStream ratios =
-                IntStream.range(0, ROUNDS)
-                        .mapToDouble(i -> reseat.get(i).millis() / peer.get(i).millis());
         System.out.printf(
                 "%s: bao %s ms, reseat %s ms and %d MB, ratio in the same round %s%n",
                 title,
-                withRange("%.0f", peer.stream().mapToDouble(Used::millis)),
-                withRange("%.0f", reseat.stream().mapToDouble(Used::millis)),
+                Figures.range(peer, Used::millis, 0),
+                Figures.range(reseat, Used::millis, 0),
                 reseat.stream().mapToLong(Used::kilobytes).max().orElseThrow() / 1024,
-                withRange("%.2f", ratios));
-    }
-
-    /// Formats the median, the lowest and the highest value.
-    private static String withRange(String number, DoubleStream values) {
-        double[] sorted = values.sorted().toArray();
-        return String.format(
-                number + " (" + number + " to " + number + ")",
-                sorted[ROUNDS / 2],
-                sorted[0],
-                sorted[ROUNDS - 1]);
+                Figures.ratio(reseat, peer, Used::millis));
     }
 
     /// @param kilobytes the peak of resident memory
