@@ -29,10 +29,10 @@ public record RevivedMounts(
         /// Tells a mount from a later one at its path. Empty if unknown.
         String accessor();
 
-        /// @param activeSince by the node's clock
+        /// Found by a probe, while the node had been active since that time by its own clock.
         record InTerm(Instant activeSince, String accessor) implements Seen {}
 
-        /// @param at a time at which the node was active, by this computer's clock
+        /// Found by an earlier run, at a time by this computer's clock.
         record InJournal(Instant at, String accessor) implements Seen {}
     }
 

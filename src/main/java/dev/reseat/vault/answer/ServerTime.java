@@ -8,7 +8,7 @@ import java.time.Instant;
 /// @param stamp by that server's clock; only to be shown or exported
 /// @param age when it was read, by the same clock
 public record ServerTime(Instant stamp, Duration age) {
-    /// @param now by the clock that wrote the stamp
+    /// Measures a stamp against the time of the clock that wrote it.
     public static ServerTime of(Instant stamp, Instant now) {
         return new ServerTime(
                 stamp, now.isBefore(stamp) ? Duration.ZERO : Duration.between(stamp, now));
