@@ -25,6 +25,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.reseat.app.Main;
 import dev.reseat.client.HttpCluster;
+import dev.reseat.client.http.ReadPace;
 import dev.reseat.client.send.ReloadSender;
 import dev.reseat.reload.execute.EventRecorder;
 import dev.reseat.reload.execute.Runner;
@@ -103,6 +104,11 @@ class ArchitectureTest {
     }
 
     @Test
+    void waveKnowsNoOtherRoom() {
+        mayKnow("wave", List.of(), "the wire and a run both read in waves");
+    }
+
+    @Test
     void vaultKnowsTheJdkOnly() {
         holds(
                 classes()
@@ -130,6 +136,7 @@ class ArchitectureTest {
                                 "dev.reseat.reload..",
                                 "dev.reseat.vault..",
                                 "dev.reseat.text..",
+                                "dev.reseat.wave..",
                                 "java..",
                                 "org.jspecify..")
                         .because(
@@ -148,7 +155,7 @@ class ArchitectureTest {
     void clientKnowsVaultAndTunnel() {
         mayKnow(
                 "client",
-                List.of("text", "vault", "tunnel"),
+                List.of("text", "wave", "vault", "tunnel"),
                 "the wire carries what it is told and judges nothing");
     }
 
@@ -443,6 +450,8 @@ class ArchitectureTest {
                         // Its pauses are part of one read, in real time like the limits of its
                         // sockets.
                         .doNotHaveFullyQualifiedName("dev.reseat.client.http.RetryOn412")
+                        .and()
+                        .doNotBelongToAnyOf(ReadPace.SystemTime.class)
                         .should()
                         .accessTargetWhere(
                                 target(owner(name("java.lang.Thread"))).and(target(name("sleep"))))

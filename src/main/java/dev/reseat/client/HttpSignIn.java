@@ -8,6 +8,7 @@ import dev.reseat.client.http.PartReader;
 import dev.reseat.client.http.ProxyHeaders;
 import dev.reseat.client.http.ReadClient;
 import dev.reseat.client.http.ReadLimits;
+import dev.reseat.client.http.ReadPace;
 import dev.reseat.client.http.RequestFailedException;
 import dev.reseat.client.http.TlsFacts;
 import dev.reseat.client.http.Transport;
@@ -328,7 +329,8 @@ public final class HttpSignIn implements SignIn {
                                 selector,
                                 handshakes,
                                 server.route().headers().secrets(),
-                                transport(server)))
+                                transport(server),
+                                new ReadPace(new ReadPace.SystemTime())))
                 .within(limits);
     }
 

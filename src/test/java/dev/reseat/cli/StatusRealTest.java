@@ -160,6 +160,10 @@ class StatusRealTest {
 
     private void aRateLimitIsNoHealth(DevServer server) {
         String quota = "sys/quotas/rate-limit/docs";
+        // The server then tells that waiting would take too long.
+        server.api()
+                .post("sys/quotas/config", Map.of("enable_rate_limit_response_headers", true))
+                .ok();
         server.api().post(quota, Map.of("path", "docs/", "rate", 1, "interval", "1h")).ok();
         Await.until("the quota is used up", () -> server.api().get("docs/info").status() == 429);
 

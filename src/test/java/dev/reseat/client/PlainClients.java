@@ -4,6 +4,7 @@ import dev.reseat.client.TestCertificate.Days;
 import dev.reseat.client.http.EnvironmentProxies;
 import dev.reseat.client.http.HttpClients;
 import dev.reseat.client.http.NetworkSetup;
+import dev.reseat.client.http.ReadPace;
 import dev.reseat.client.http.Transport;
 import dev.reseat.client.tls.Authorities;
 import dev.reseat.client.tls.ClientIdentity;
@@ -22,7 +23,7 @@ public final class PlainClients {
     public static final EnvironmentProxies PROXIES =
             new EnvironmentProxies(Map.of(), ProxySelector::getDefault);
     public static final NetworkSetup REACH =
-            new NetworkSetup(PROXIES, new Handshakes(), List.of(), Transport.DIRECT);
+            new NetworkSetup(PROXIES, new Handshakes(), List.of(), Transport.DIRECT, null);
 
     /// Shared, because each new one indexes all authorities of the system. [HttpClients] have their own connections.
     private static final OkHttpClient PLAIN = new OkHttpClient();
@@ -31,6 +32,13 @@ public final class PlainClients {
 
     public static HttpClients make() {
         return HttpClients.of(PLAIN, REACH);
+    }
+
+    /// Creates clients whose readings wait out a rate limit.
+    public static HttpClients paced(ReadPace pace) {
+        return HttpClients.of(
+                PLAIN,
+                new NetworkSetup(PROXIES, new Handshakes(), List.of(), Transport.DIRECT, pace));
     }
 
     /// Creates clients that trust no server.
@@ -43,7 +51,7 @@ public final class PlainClients {
         try {
             return HttpClients.of(
                     Trust.in(stranger, Example.SYSTEM_TLS, nobody, handshakes, client),
-                    new NetworkSetup(PROXIES, handshakes, List.of(), Transport.DIRECT));
+                    new NetworkSetup(PROXIES, handshakes, List.of(), Transport.DIRECT, null));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -5,6 +5,9 @@ import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.answer.VaultFailure;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import okhttp3.HttpUrl;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +40,10 @@ public final class FailureParser {
                             ? new VaultFailure.NotOffered(tried, words)
                             : new VaultFailure.NotFound(tried, words);
             case 405 -> new VaultFailure.NotOffered(tried, words);
-            case 429 -> new VaultFailure.RateLimited(tried, words, wait(reply));
+            case 429 ->
+                    isLeaseQuota(errors)
+                            ? new VaultFailure.QuotaFull(tried, words)
+                            : new VaultFailure.RateLimited(tried, words, wait(reply));
             case 503 ->
                     errors.bare().equals("Vault is sealed")
                             ? new VaultFailure.Sealed(tried, SealStatus.SEALED)
@@ -100,6 +106,18 @@ public final class FailureParser {
                 ? new VaultFailure.TokenRefused(
                         tried, "This token is incomplete or has other text in it. Copy it again.")
                 : new VaultFailure.Rejected(tried, 500, errors.words());
+    }
+
+    /// Returns how long to wait if a rate limit has refused a request, also that of a proxy. A standby's health has this status too.
+    static Optional<Duration> pauseAfter(ReadResponse reply) {
+        if (reply.status() != 429 || isLeaseQuota(reply.errors()) || reply.json().has("sealed")) {
+            return Optional.empty();
+        }
+        return Optional.of(Collections.max(List.of(wait(reply), Duration.ofSeconds(1))));
+    }
+
+    private static boolean isLeaseQuota(ErrorBody errors) {
+        return errors.has("lease count quota");
     }
 
     private static Duration wait(ReadResponse reply) {

@@ -1,6 +1,7 @@
 package dev.reseat.client.http;
 
 import dev.reseat.vault.Cluster;
+import dev.reseat.wave.Lanes;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -44,10 +45,11 @@ public record HttpClients(
     /// Maximum size of a list, in bytes.
     public static final long LARGEST = 256L * 1024 * 1024;
 
-    private static final int IDLE_LINES = 8;
+    /// Idle connections in a pool, for all nodes together. Enough for full waves at eight nodes.
+    private static final int IDLE_LINES = 8 * Lanes.PER_NODE;
 
     /// Idle time of a probe's connection, in seconds. Proxies close idle connections after five, and a probe is never repeated.
-    private static final int BURST = 2;
+    private static final int BURST = 3;
 
     /// Creates the clients of a connection.
     ///
@@ -120,7 +122,7 @@ public record HttpClients(
                         .connectionPool(new ConnectionPool(0, 1, TimeUnit.SECONDS))
                         .retryOnConnectionFailure(false)
                         .build();
-        return new HttpClients(network, patient, list, probe, reload);
+        return new HttpClients(network.unpaced(), patient, list, probe, reload);
     }
 
     /// Returns these clients with a probe that has no time limit, but ends when the given question is cancelled.
@@ -144,6 +146,12 @@ public record HttpClients(
     HttpClients probingWithin(Duration limit) {
         OkHttpClient patient = probe.newBuilder().readTimeout(limit).callTimeout(limit).build();
         return new HttpClients(network, single, list, patient, reload);
+    }
+
+    /// Returns these clients with single reads that take the connections of probes.
+    HttpClients onProbeConnections() {
+        OkHttpClient sharing = single.newBuilder().connectionPool(probe.connectionPool()).build();
+        return new HttpClients(network, sharing, list, probe, reload);
     }
 
     /// Reports the single reads to a listener.

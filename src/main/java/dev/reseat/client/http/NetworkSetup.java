@@ -14,11 +14,17 @@ import org.jspecify.annotations.Nullable;
 /// Proxies, TLS handshakes and tunnel of a connection.
 ///
 /// @param secrets texts to redact besides the token
+/// @param pace null for requests that are never repeated
 public record NetworkSetup(
         ProxySelector proxies,
         Handshakes handshakes,
         Collection<String> secrets,
-        Transport transport) {
+        Transport transport,
+        @Nullable ReadPace pace) {
+    /// Returns this setup for a sign-in.
+    NetworkSetup unpaced() {
+        return new NetworkSetup(proxies, handshakes, secrets, transport, null);
+    }
 
     /// Creates a redactor for everything secret in this connection.
     public TokenRedactor redactor(@Nullable Token token) {

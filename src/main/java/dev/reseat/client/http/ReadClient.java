@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -93,7 +94,10 @@ public final class ReadClient {
 
     /// Sends one request for data that a server shows to everyone.
     public ReadResponse askWithoutToken(ReadRequest question) throws RequestFailedException {
-        return whole(question, clients.single(), question.request().build());
+        return paced(
+                question,
+                false,
+                () -> whole(question, clients.single(), question.request().build()));
     }
 
     /// Sends one request. The answer may be an error of the server. A request that must not be forwarded isn't redirected
@@ -125,7 +129,36 @@ public final class ReadClient {
     }
 
     private ReadResponse askHere(ReadRequest question) throws RequestFailedException {
-        return unheld(whole(question, clients.single(), signed(question).build()));
+        return unheld(
+                paced(
+                        question,
+                        true,
+                        () -> whole(question, clients.single(), signed(question).build())));
+    }
+
+    /// Repeats only readings after a rate limit, and no change or sign-in.
+    private ReadResponse paced(ReadRequest question, boolean withToken, ReadPace.Attempt attempt)
+            throws RequestFailedException {
+        ReadPace pace = clients.network().pace();
+        if (pace == null || !question.reads()) {
+            return attempt.send();
+        }
+        NodeAddress at = question.at();
+        return pace.read(
+                at,
+                withToken,
+                attempt,
+                withToken && at.local() ? () -> checkCluster(at) : () -> {});
+    }
+
+    /// Withholds the token from a forward that has been restarted to another cluster.
+    private void checkCluster(NodeAddress at) {
+        try {
+            var _ = health(at);
+        } catch (RequestFailedException _) {
+            // The trusted addresses have noted another cluster. The reading itself meets any other
+            // failure.
+        }
     }
 
     /// Fails if a control group holds the read. Waits for the beginning of the body, and leaves it unread.
@@ -141,7 +174,14 @@ public final class ReadClient {
         return reply;
     }
 
+    /// Sends a request that reaches its mount once at most. A rate limit refuses it before that.
     public ReadResponse askOnce(ReadRequest question) throws RequestFailedException {
+        ReadResponse reply = paced(question, true, () -> sendOnce(question));
+        // A login is no read, and its answer can be wrapped for other reasons.
+        return question.body() == null ? unheld(reply) : reply;
+    }
+
+    private ReadResponse sendOnce(ReadRequest question) throws RequestFailedException {
         SendState sent = new SendState(redactor);
         Request request =
                 signed(question)
@@ -156,11 +196,8 @@ public final class ReadClient {
             }
         }
         SendState.Whole answer = sent.answer().orElseThrow();
-        ReadResponse reply =
-                new ReadResponse(
-                        question, answer.status(), answer.headers(), answer.body(), null, redactor);
-        // A login is no read, and its answer can be wrapped for other reasons.
-        return question.body() == null ? unheld(reply) : reply;
+        return new ReadResponse(
+                question, answer.status(), answer.headers(), answer.body(), null, redactor);
     }
 
     public <T> T list(ReadRequest question, Function<JsonParser, T> reading)
@@ -186,19 +223,32 @@ public final class ReadClient {
 
     private <T> T streamHere(ReadRequest question, Reading<T> reading)
             throws RequestFailedException {
-        return call(
-                question,
-                clients.list(),
-                signed(question).build(),
+        List<T> parsed = new ArrayList<>();
+        Use<ReadResponse> parse =
                 response -> {
                     if (!response.isSuccessful()) {
-                        throw new RequestFailedException(
-                                FailureParser.of(whole(question, response)));
+                        return whole(question, response);
                     }
                     requireUnheld(question, response);
                     InputStream in = response.body().byteStream();
-                    return reading.read(new CountedStream(in, HttpClients.LARGEST));
-                });
+                    parsed.add(reading.read(new CountedStream(in, HttpClients.LARGEST)));
+                    return new ReadResponse(
+                            question,
+                            response.code(),
+                            response.headers(),
+                            ByteString.EMPTY,
+                            null,
+                            redactor);
+                };
+        ReadResponse reply =
+                paced(
+                        question,
+                        true,
+                        () -> call(question, clients.list(), signed(question).build(), parse));
+        if (!reply.ok()) {
+            throw new RequestFailedException(FailureParser.of(reply));
+        }
+        return parsed.getFirst();
     }
 
     private ReadResponse whole(ReadRequest question, OkHttpClient client, Request request)
@@ -351,6 +401,11 @@ public final class ReadClient {
         ReadClient other = new ReadClient(clients.unpooled(), addresses, token, redactor);
         other.held = held;
         return other;
+    }
+
+    /// Returns a client whose single reads leave their connections open for probes.
+    public ReadClient onProbeConnections() {
+        return new ReadClient(clients.onProbeConnections(), addresses, token, redactor);
     }
 
     public ReadClient probingWithin(Duration limit) {

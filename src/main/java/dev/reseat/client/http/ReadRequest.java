@@ -145,6 +145,11 @@ public record ReadRequest(
         return value;
     }
 
+    /// Returns true if it changes nothing on the server.
+    boolean reads() {
+        return body == null || path.equals("/v1/sys/capabilities-self");
+    }
+
     String method() {
         return body == null ? "GET" : "POST";
     }

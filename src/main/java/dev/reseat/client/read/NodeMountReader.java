@@ -159,7 +159,9 @@ public record NodeMountReader(ReadClient client, Namespace namespace) {
                     "status " + status + " from something other than the server");
         }
         if (status == 429) {
-            return Probe.LIMITED;
+            return FailureParser.of(reply) instanceof VaultFailure.QuotaFull full
+                    ? Probe.CannotTell.of(full)
+                    : Probe.LIMITED;
         }
         if (isPluginError(errors)) {
             return new Probe.Down(status, errors.words());

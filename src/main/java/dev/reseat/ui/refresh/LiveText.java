@@ -110,6 +110,7 @@ public record LiveText(BadgeText pill, String little, String line) {
                     VaultFailure.Held _,
                     VaultFailure.NotOffered _,
                     VaultFailure.NotFound _,
+                    VaultFailure.QuotaFull _,
                     VaultFailure.Rejected _,
                     VaultFailure.NotVault _,
                     VaultFailure.Elsewhere _,

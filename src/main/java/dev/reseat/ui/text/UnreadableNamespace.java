@@ -67,6 +67,7 @@ public record UnreadableNamespace(Namespace namespace, Kind kind, List<Notice> s
                         VaultFailure.ProxyRefused _,
                         VaultFailure.NotOffered _,
                         VaultFailure.RateLimited _,
+                        VaultFailure.QuotaFull _,
                         VaultFailure.Rejected _,
                         VaultFailure.NotVault _,
                         VaultFailure.NamespaceIgnored _,

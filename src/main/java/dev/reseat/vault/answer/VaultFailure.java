@@ -90,10 +90,13 @@ public sealed interface VaultFailure {
 
     record NotFound(FailedRequest tried, String words) implements VaultFailure {}
 
-    /// A quota is used up (429 with its text, recorded as "quota-health").
+    /// A rate limit is reached (429 with its text, recorded as "quota-health").
     ///
     /// @param pause the time after which the server wants to be asked again; one second if it doesn't tell
     record RateLimited(FailedRequest tried, String words, Duration pause) implements VaultFailure {}
+
+    /// A lease count quota is full (429). Waiting doesn't help until leases end.
+    record QuotaFull(FailedRequest tried, String words) implements VaultFailure {}
 
     /// The server refused a valid request for another reason.
     record Rejected(FailedRequest tried, int status, String words) implements VaultFailure {}
@@ -173,6 +176,7 @@ public sealed interface VaultFailure {
                     "the server doesn’t have this namespace";
             case NotFound _ -> "the server has nothing by that name";
             case RateLimited _ -> RATE_LIMITED;
+            case QuotaFull f -> "the server answered “" + f.words() + "”";
             case Rejected f -> "the server refused with status " + f.status();
             case NotVault f ->
                     "something at %s responds, but not like Vault or OpenBao"
@@ -230,6 +234,7 @@ public sealed interface VaultFailure {
             case NotOffered _ -> "This version or edition doesn’t include it.";
             case NotFound _ -> "Check the name and the namespace.";
             case RateLimited _ -> "Wait a moment, then try again.";
+            case QuotaFull _ -> "Revoke unused leases, or raise the quota.";
             case Rejected _ -> "See the server’s message and its log.";
             case NotVault _ ->
                     "Check the address. It may belong to a proxy or another program, or need https instead of http.";
@@ -262,6 +267,7 @@ public sealed interface VaultFailure {
                     OtherCluster _,
                     ProxyRefused _,
                     RateLimited _,
+                    QuotaFull _,
                     RouteFailed _,
                     NotVault _ ->
                     true;

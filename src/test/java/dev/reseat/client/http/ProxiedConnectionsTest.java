@@ -228,7 +228,8 @@ class ProxiedConnectionsTest {
                                 .proxySelector(proxies)
                                 .proxyAuthenticator(proxies.authenticator())
                                 .build(),
-                        new NetworkSetup(proxies, new Handshakes(), List.of(), Transport.DIRECT));
+                        new NetworkSetup(
+                                proxies, new Handshakes(), List.of(), Transport.DIRECT, null));
         NodeAddress server = new NodeAddress("http://vault.example:8200");
 
         Answer answer = Reloads.line(server, clients).send(server, Reloads.mounts(), () -> false);
