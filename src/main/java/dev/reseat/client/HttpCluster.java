@@ -205,6 +205,7 @@ public final class HttpCluster implements Cluster {
         boolean otherRules = !assumed.hidden() && !assumed.equals(traits().version());
         if (otherRules || !connection.client().token().equals(used)) {
             // The lists were read by a standby's version, or refused to the old token.
+            nodes.checkOwnCluster();
             reader.read(partly, caches, timed);
         }
     }
@@ -218,6 +219,34 @@ public final class HttpCluster implements Cluster {
     @Override
     public Part<List<Node>> readNodes() {
         return nodes.part(clock);
+    }
+
+    @Override
+    public Identified identify() {
+        NodeAddress entry = entry();
+        Optional<Token> token = connection.client().token();
+        NodesReader.Identified known = nodes.identify();
+        return new Identified() {
+            @Override
+            public boolean includes(NodeAddress node) {
+                return known.includes(node);
+            }
+
+            @Override
+            public Part<List<Node>> readNodes() {
+                return known.part(clock);
+            }
+
+            @Override
+            public Part<TokenFacts> readToken() {
+                return part(connection.tokenReader()::facts);
+            }
+
+            @Override
+            public boolean outdated() {
+                return !entry.equals(entry()) || !token.equals(connection.client().token());
+            }
+        };
     }
 
     @Override

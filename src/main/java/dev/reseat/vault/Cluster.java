@@ -89,6 +89,26 @@ public interface Cluster extends AutoCloseable {
     /// it, also if it is gone. If the node of the connection's address is gone, goes on through another one.
     Part<List<Node>> readNodes();
 
+    /// Asks the nodes that were read last for their health, all at once and without the token. A wave of readings that carry the
+    /// token may follow right away.
+    Identified identify();
+
+    /// The result of [#identify()]. It serves one wave of readings.
+    interface Identified {
+        /// Returns true if an unsealed node of this cluster has answered at an address.
+        boolean includes(NodeAddress node);
+
+        /// Reads like [Cluster#readNodes()], with the health that was just read.
+        Part<List<Node>> readNodes();
+
+        /// Reads like [Cluster#readToken()], without checking the cluster's ID again.
+        Part<TokenFacts> readToken();
+
+        /// Returns true if the connection has gone on with another token, or through another node. Readings of the wave may have
+        /// failed for that reason.
+        boolean outdated();
+    }
+
     /// Asks which of the nodes that were read last answers at an entered address.
     ///
     /// @return none if the address leads to any node, as a load balancer or a list of pods does; several if it doesn't tell which

@@ -26,8 +26,11 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import mockwebserver3.Dispatcher;
 import mockwebserver3.MockResponse;
 import mockwebserver3.MockWebServer;
 import mockwebserver3.RecordedRequest;
@@ -39,13 +42,28 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class GreetingTest {
-    private static final String LEADER = "{\"ha_enabled\":false}";
+    private static final String SEAL = "sys/seal-status";
+    private static final String HEALTH = "sys/health";
+    private static final String LEADER = "sys/leader";
+    private static final String TOKEN = "auth/token/lookup-self";
+    private static final String ALONE = "{\"ha_enabled\":false}";
+
+    private final Map<String, MockResponse> answers = new ConcurrentHashMap<>();
 
     @AutoClose private final MockWebServer server = new MockWebServer();
     private final HttpSignIn signIn = new HttpSignIn(InstantSource.system(), Optional::empty);
 
     @BeforeEach
     void start() throws IOException {
+        server.setDispatcher(
+                new Dispatcher() {
+                    @Override
+                    public MockResponse dispatch(RecordedRequest request) {
+                        return answers.getOrDefault(
+                                request.getUrl().encodedPath().replace("/v1/", ""),
+                                new MockResponse.Builder().code(404).build());
+                    }
+                });
         PromptSockets.start(server);
     }
 
@@ -69,18 +87,22 @@ class GreetingTest {
             String version, String inSeal, String inHealth, Product product) {
         String[] flag = inHealth.strip().split("=", 2);
         answer(
+                SEAL,
+                200,
                 "{\"initialized\":true,\"sealed\":false,\"cluster_name\":\"c\",\"version\":\""
                         + version
                         + "\",\""
                         + inSeal
                         + "\":\"2026-01-01T00:00:00Z\"}");
         answer(
+                HEALTH,
+                200,
                 "{\"initialized\":true,\"sealed\":false,\"standby\":false,\""
                         + flag[0]
                         + "\":"
                         + (flag.length > 1 ? flag[1] : "false")
                         + "}");
-        answer(LEADER);
+        answer(LEADER, 200, ALONE);
 
         Greeting.Met met = met(signIn.greet(http()));
 
@@ -119,8 +141,8 @@ class GreetingTest {
                 "404 | <html>Not Found</html>",
                 "404 | {\"error\":\"no such route\"}"
             })
-    void aServerThatIsNoVaultGetsNoToken(int status, String body) {
-        answer(status, body);
+    void aServerThatIsNoVaultGetsNoToken(int status, String body) throws InterruptedException {
+        answer(SEAL, status, body);
 
         VaultFailure why =
                 VaultDouble.failure(TokenSignIn.with(signIn, http(), new Token("s.test")));
@@ -128,16 +150,14 @@ class GreetingTest {
         assertEquals(
                 "Something at " + http().address() + " responds, but not like Vault or OpenBao.",
                 why.what());
-        assertEquals(1, server.getRequestCount());
+        for (int i = server.getRequestCount(); i > 0; i--) {
+            assertNull(server.takeRequest().getHeaders().get("X-Vault-Token"));
+        }
     }
 
     @Test
     void tellsPlainHttpAtAnHttpsPort() {
-        server.enqueue(
-                new MockResponse.Builder()
-                        .code(400)
-                        .body("Client sent an HTTP request to an HTTPS server.\n")
-                        .build());
+        answer(SEAL, 400, "Client sent an HTTP request to an HTTPS server.\n");
 
         VaultFailure why = notMet(signIn.greet(http()));
 
@@ -181,7 +201,7 @@ class GreetingTest {
     void aProxyThatWantsASignInOfItsOwnIsNoServerToConnectTo(String page) {
         redirect(302, "https://login.example.com/" + page);
         VaultFailure asks = notMet(signIn.greet(http()));
-        answer(403, "<html>Forbidden</html>");
+        answer(SEAL, 403, "<html>Forbidden</html>");
         VaultFailure refused = notMet(signIn.greet(http()));
 
         assertEquals(
@@ -196,9 +216,11 @@ class GreetingTest {
     @Test
     void asksNothingWithATokenWhereNamespacesWouldBeIgnored() {
         answer(
+                SEAL,
+                200,
                 "{\"initialized\":true,\"sealed\":false,\"version\":\"1.15.4\",\"build_date\":\"x\"}");
-        answer("{\"initialized\":true,\"sealed\":false,\"standby\":false}");
-        answer(LEADER);
+        answer(HEALTH, 200, "{\"initialized\":true,\"sealed\":false,\"standby\":false}");
+        answer(LEADER, 200, ALONE);
 
         Outcome outcome =
                 TokenSignIn.with(
@@ -224,11 +246,11 @@ class GreetingTest {
     @Test
     void aTokenThatMayNotLookItselfUpIsAcceptedAndAnUnknownOneIsNot() {
         healthyVault();
-        answer(403, PlayedCluster.DENIED);
+        answer(TOKEN, 403, PlayedCluster.DENIED);
         VaultDouble.cluster(TokenSignIn.with(signIn, http(), new Token("s.test"))).close();
 
         healthyVault();
-        answer(403, "{\"errors\":[\"permission denied\"]}");
+        answer(TOKEN, 403, "{\"errors\":[\"permission denied\"]}");
         assertInstanceOf(
                 VaultFailure.TokenRefused.class,
                 VaultDouble.failure(TokenSignIn.with(signIn, http(), new Token("s.none"))));
@@ -246,7 +268,7 @@ class GreetingTest {
     void aTokenThatIsNoneOfThisServerIsRefusedWhateverTheStatus(
             int status, String said, String advice) {
         healthyVault();
-        answer(status, "{\"errors\":[\"" + said + "\"]}");
+        answer(TOKEN, status, "{\"errors\":[\"" + said + "\"]}");
 
         VaultFailure why =
                 VaultDouble.failure(TokenSignIn.with(signIn, http(), new Token("hvs.a.b")));
@@ -260,7 +282,7 @@ class GreetingTest {
     @CsvSource({"500, 1 error occurred:\\n\\t* internal error\\n\\n", "403, permission denied"})
     void aJwtInPlaceOfATokenIsCalledOne(int status, String said) {
         healthyVault();
-        answer(status, "{\"errors\":[\"" + said + "\"]}");
+        answer(TOKEN, status, "{\"errors\":[\"" + said + "\"]}");
 
         VaultFailure why =
                 VaultDouble.failure(
@@ -285,7 +307,7 @@ class GreetingTest {
         assertEquals(3, server.getRequestCount());
 
         healthyVault();
-        answer(403, PlayedCluster.DENIED);
+        answer(TOKEN, 403, PlayedCluster.DENIED);
         Outcome agreed =
                 signIn.signIn(
                         open,
@@ -301,7 +323,7 @@ class GreetingTest {
     @Test
     void aReadOnlyConnectionSendsNoReload() {
         healthyVault();
-        answer(403, PlayedCluster.DENIED);
+        answer(TOKEN, 403, PlayedCluster.DENIED);
         ServerAddress readOnly =
                 new ServerAddress(
                         http().address(), Namespace.ROOT, Example.SYSTEM_TLS, true, Route.USUAL);
@@ -318,8 +340,8 @@ class GreetingTest {
     void doesNotSignInToASealedServer(boolean initialized, String state, String advice) {
         String body =
                 "{\"initialized\":%s,\"sealed\":true,\"version\":\"2.7.2\",\"commit_date\":\"x\"}";
-        answer(body.formatted(initialized));
-        answer(body.formatted(initialized));
+        answer(SEAL, 200, body.formatted(initialized));
+        answer(HEALTH, 200, body.formatted(initialized));
         Outcome outcome = TokenSignIn.with(signIn, http(), new Token("s.test"));
         VaultFailure why = VaultDouble.failure(outcome);
         assertEquals("The server at " + http().address() + " " + state + ".", why.what());
@@ -328,22 +350,21 @@ class GreetingTest {
 
     private void healthyVault() {
         answer(
+                SEAL,
+                200,
                 "{\"initialized\":true,\"sealed\":false,\"version\":\"2.7.2\",\"commit_date\":\"x\"}");
-        answer("{\"initialized\":true,\"sealed\":false,\"standby\":false}");
-        answer(LEADER);
+        answer(HEALTH, 200, "{\"initialized\":true,\"sealed\":false,\"standby\":false}");
+        answer(LEADER, 200, ALONE);
     }
 
     private void redirect(int status, String location) {
-        server.enqueue(
+        answers.put(
+                SEAL,
                 new MockResponse.Builder().code(status).setHeader("Location", location).build());
     }
 
-    private void answer(int status, String body) {
-        server.enqueue(new MockResponse.Builder().code(status).body(body).build());
-    }
-
-    private void answer(String body) {
-        server.enqueue(new MockResponse.Builder().body(body).build());
+    private void answer(String path, int status, String body) {
+        answers.put(path, new MockResponse.Builder().code(status).body(body).build());
     }
 
     private ServerAddress http() {

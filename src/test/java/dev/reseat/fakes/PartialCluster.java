@@ -28,6 +28,7 @@ import dev.reseat.vault.snapshot.AllNamespaces;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.NamespaceTree;
 import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.TokenFacts;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -47,6 +49,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A cluster whose rarer requests fail the test. Fakes override those that they expect.
 abstract class PartialCluster implements Cluster {
+    private final Set<NodeAddress> unidentified = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean outdated = new AtomicBoolean();
     private volatile boolean agent;
     private String name = "";
     private volatile boolean logs;
@@ -70,6 +74,42 @@ abstract class PartialCluster implements Cluster {
 
     private static AssertionError unexpected() {
         return new AssertionError("nothing here may ask for this");
+    }
+
+    /// Identifies the nodes without a request, and reads the rest as usual.
+    @Override
+    public Identified identify() {
+        return new Identified() {
+            @Override
+            public boolean includes(NodeAddress node) {
+                return !unidentified.contains(node);
+            }
+
+            @Override
+            public Part<List<Node>> readNodes() {
+                return PartialCluster.this.readNodes();
+            }
+
+            @Override
+            public Part<TokenFacts> readToken() {
+                return PartialCluster.this.readToken();
+            }
+
+            @Override
+            public boolean outdated() {
+                return outdated.getAndSet(false);
+            }
+        };
+    }
+
+    /// Goes on with another token, which outdates the current wave.
+    public void replaceToken() {
+        outdated.set(true);
+    }
+
+    /// Lets a node give no answer when the nodes are identified.
+    public void unidentified(NodeAddress node) {
+        unidentified.add(node);
     }
 
     @Override

@@ -14,9 +14,11 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import okhttp3.Call;
+import okhttp3.Connection;
 import okhttp3.EventListener;
 import okhttp3.Handshake;
 import okhttp3.HttpUrl;
@@ -30,6 +32,8 @@ public final class ConnectionAttempt extends EventListener {
     private final Consumer<Stage> begun;
     private final Set<Stage> needed = EnumSet.of(Stage.CONNECTION, Stage.ANSWER, Stage.PRODUCT);
     private final Map<Stage, String> passed = new EnumMap<>(Stage.class);
+    private final Set<Stage> reported = EnumSet.noneOf(Stage.class);
+    private final CompletableFuture<Boolean> open = new CompletableFuture<>();
     private String proxy = "";
     private @Nullable Duration latency;
 
@@ -67,6 +71,17 @@ public final class ConnectionAttempt extends EventListener {
         return steps;
     }
 
+    /// Waits until more requests may join the first, because no proxy and no handshake is left to refuse them. Returns false if the
+    /// first has ended before that.
+    public boolean awaitOpen() {
+        return open.join();
+    }
+
+    /// Notes that the first request has ended.
+    public void end() {
+        open.complete(false);
+    }
+
     /// The time between the first request and its answer.
     public synchronized Duration latency() {
         return latency == null ? Duration.ZERO : latency;
@@ -92,7 +107,7 @@ public final class ConnectionAttempt extends EventListener {
     public synchronized void dnsStart(Call call, String host) {
         if (!needed.contains(Stage.PROXY)) {
             needed.add(Stage.NAME);
-            begun.accept(Stage.NAME);
+            begin(Stage.NAME);
         }
     }
 
@@ -107,13 +122,23 @@ public final class ConnectionAttempt extends EventListener {
 
     @Override
     public void connectStart(Call call, InetSocketAddress address, Proxy proxy) {
-        begun.accept(connection());
+        begin(connection());
+        if (!call.request().url().isHttps() && proxy.type() == Proxy.Type.DIRECT) {
+            open.complete(true);
+        }
+    }
+
+    @Override
+    public void connectionAcquired(Call call, Connection connection) {
+        if (call.request().url().isHttps()) {
+            open.complete(true);
+        }
     }
 
     @Override
     public void secureConnectStart(Call call) {
         connected();
-        begun.accept(Stage.TLS);
+        begin(Stage.TLS);
     }
 
     @Override
@@ -125,7 +150,7 @@ public final class ConnectionAttempt extends EventListener {
     public void connectEnd(
             Call call, InetSocketAddress address, Proxy proxy, @Nullable Protocol protocol) {
         connected();
-        begun.accept(Stage.ANSWER);
+        begin(Stage.ANSWER);
     }
 
     @Override
@@ -135,6 +160,13 @@ public final class ConnectionAttempt extends EventListener {
                     Duration.ofMillis(
                             response.receivedResponseAtMillis() - response.sentRequestAtMillis());
             passed.put(Stage.ANSWER, "status " + response.code());
+        }
+    }
+
+    /// Reports each stage once, although several requests pass it.
+    private synchronized void begin(Stage stage) {
+        if (reported.add(stage)) {
+            begun.accept(stage);
         }
     }
 

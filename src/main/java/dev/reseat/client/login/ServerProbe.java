@@ -14,28 +14,21 @@ import dev.reseat.vault.address.ServerCertificate;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.signin.SignIn.Greeting;
-import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.traits.TraitsTable;
+import dev.reseat.wave.Wave;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /// Inspects a server without a token.
 public record ServerProbe(ReadClient client, ConnectionAttempt attempt) {
-    /// Reads seal status and health. Every server answers the request for its seal status in every state.
+    /// Reads seal status, health and leader. Every server answers the request for its seal status in every state.
     public Greeting greet(NodeAddress at) {
-        try {
-            ReadResponse reply = client.askWithoutToken(ReadRequest.get(at, "sys/seal-status"));
-            JsonNode seal = reply.json();
-            if (TlsErrors.wantsHttps(reply.body().utf8())) {
-                return notMet(TlsErrors.plain(reply.question().tried()));
+        try (Wave wave = new Wave()) {
+            try {
+                return greet(at, wave);
+            } finally {
+                wave.cancel();
             }
-            if (!reply.ok()) {
-                return notMet(FailureParser.of(reply));
-            }
-            if (!seal.has("sealed") || !seal.has("initialized")) {
-                return notMet(reply.notVault());
-            }
-            return met(at, seal, reply);
         } catch (RequestFailedException u) {
             // With TLS 1.3 a client is refused after the handshake, and the reason is often lost.
             return notMet(
@@ -46,22 +39,52 @@ public record ServerProbe(ReadClient client, ConnectionAttempt attempt) {
         }
     }
 
+    private Greeting greet(NodeAddress at, Wave wave) throws RequestFailedException {
+        var status = wave.start(() -> sealStatus(at));
+        if (!wave.start(attempt::awaitOpen).get()) {
+            // A proxy or a handshake that refuses is tried only once.
+            var _ = status.get();
+        }
+        var health = wave.start(() -> client.health(at));
+        var leader = wave.start(() -> client.leader(at));
+        ReadResponse reply = status.get();
+        JsonNode seal = reply.json();
+        Greeting met = met(at, seal, health.get(), reply);
+        if (ServerFacts.seal(seal) == SealStatus.UNSEALED) {
+            // The leader's address can show that a local address is a tunnel.
+            var _ = leader.get();
+        }
+        return met;
+    }
+
+    private ReadResponse sealStatus(NodeAddress at) throws RequestFailedException {
+        try {
+            ReadResponse reply = client.askWithoutToken(ReadRequest.get(at, "sys/seal-status"));
+            if (TlsErrors.wantsHttps(reply.body().utf8())) {
+                throw new RequestFailedException(TlsErrors.plain(reply.question().tried()));
+            }
+            if (!reply.ok()) {
+                throw new RequestFailedException(FailureParser.of(reply));
+            }
+            JsonNode seal = reply.json();
+            if (!seal.has("sealed") || !seal.has("initialized")) {
+                throw new RequestFailedException(reply.notVault());
+            }
+            return reply;
+        } finally {
+            attempt.end();
+        }
+    }
+
     private Greeting notMet(VaultFailure why) {
         return new Greeting.NotMet(why, attempt.steps(why));
     }
 
-    private Greeting met(NodeAddress at, JsonNode seal, ReadResponse reply)
-            throws RequestFailedException {
-        JsonNode health = client.health(at);
-        SealStatus status = ServerFacts.seal(seal);
-        NodeRole role = ServerFacts.role(health);
-        if (status == SealStatus.UNSEALED) {
-            client.leader(at);
-        }
+    private Greeting met(NodeAddress at, JsonNode seal, JsonNode health, ReadResponse reply) {
         return new Greeting.Met(
                 TraitsTable.of(ServerFacts.product(seal, health), ServerFacts.version(seal)),
-                status,
-                role,
+                ServerFacts.seal(seal),
+                ServerFacts.role(health),
                 seal.path("cluster_name").asString(""),
                 TlsFacts.version(reply.handshake()),
                 certificates(at, reply),

@@ -48,8 +48,12 @@ public final class NodeHealth {
 
     /// Reads a node's health. Fails at once if it still hangs.
     JsonNode of(NodeAddress node) throws RequestFailedException {
+        return of(node, source);
+    }
+
+    JsonNode of(NodeAddress node, Source through) throws RequestFailedException {
         requireAnswering(node);
-        return ask(node);
+        return ask(node, through);
     }
 
     /// Fails if the node hung when it was last asked, and still does.
@@ -123,7 +127,7 @@ public final class NodeHealth {
                 .name("health")
                 .start(() -> {
                     try {
-                        ask(node);
+                        ask(node, source);
                     } catch (RequestFailedException _) {
                         // The failure is remembered.
                     } finally {
@@ -136,10 +140,10 @@ public final class NodeHealth {
                 System.nanoTime());
     }
 
-    private JsonNode ask(NodeAddress node) throws RequestFailedException {
+    private JsonNode ask(NodeAddress node, Source through) throws RequestFailedException {
         long begun = System.nanoTime();
         try {
-            JsonNode health = source.health(node);
+            JsonNode health = through.health(node);
             hanging.remove(node);
             return health;
         } catch (RequestFailedException u) {

@@ -1,7 +1,6 @@
 package dev.reseat.client.nodes;
 
 import dev.reseat.client.http.HaStatusParser;
-import dev.reseat.client.http.Parallel;
 import dev.reseat.client.http.ReadClient;
 import dev.reseat.client.http.ReadRequest;
 import dev.reseat.client.http.ReadResponse;
@@ -11,6 +10,7 @@ import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.wave.Lanes;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -95,13 +95,14 @@ final class NodeIdentifier {
         int rounds = named || told.get().active() ? 1 : ROUNDS_WITHOUT_NAME;
         for (int i = 0; i < rounds; i++) {
             List<Identity> again =
-                    Parallel.each(
-                                    Collections.nCopies(SAMPLES, address),
-                                    at -> ask(fresh, at, named))
-                            .stream()
-                            .flatMap(Optional::stream)
-                            .filter(t -> t.leader().equals(told.get().leader()))
-                            .toList();
+                    new Lanes()
+                                    .map(
+                                            Collections.nCopies(SAMPLES, address),
+                                            at -> ask(fresh, at, named))
+                                    .stream()
+                                    .flatMap(Optional::stream)
+                                    .filter(t -> t.leader().equals(told.get().leader()))
+                                    .toList();
             if (again.size() < SAMPLES) {
                 return Optional.empty();
             }

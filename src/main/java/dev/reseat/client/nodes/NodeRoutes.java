@@ -1,6 +1,5 @@
 package dev.reseat.client.nodes;
 
-import dev.reseat.client.http.Parallel;
 import dev.reseat.client.http.ReadClient;
 import dev.reseat.client.http.RequestFailedException;
 import dev.reseat.client.http.TrustedAddresses;
@@ -12,6 +11,7 @@ import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.Node.Way;
 import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.wave.Lanes;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -66,17 +66,21 @@ final class NodeRoutes {
     }
 
     /// Returns the listed nodes with their routes and the health that each reports.
-    List<Node> reach(List<Node> listed) {
-        List<Node> nodes = new ArrayList<>(Parallel.each(listed, n -> forToken(ask(n))));
+    ///
+    /// @param known has the health of the addresses that were asked beside the list
+    List<Node> reach(List<Node> listed, NodeHealth.Source known) {
+        List<Node> nodes =
+                new ArrayList<>(
+                        new Lanes().map(listed, Node::apiAddress, n -> forToken(ask(n, known))));
         if (!inPods) {
             for (NodeAddress entered : addresses.entered()) {
                 if (isWanted(entered, nodes)) {
-                    assign(entered, nodes);
+                    assign(entered, nodes, known);
                 }
             }
         }
         nodes.replaceAll(this::forToken);
-        nodes.replaceAll(n -> n.active() && n.trouble() != null ? indirectly(n) : n);
+        nodes.replaceAll(n -> n.active() && n.trouble() != null ? indirectly(n, known) : n);
         addresses.relayAt(
                 nodes.stream()
                         .filter(n -> n.way() == Way.PASSED_ON)
@@ -108,14 +112,18 @@ final class NodeRoutes {
 
     /// Checks a node at its given or published address. One that the list has described fully isn't asked.
     Node ask(Node n) {
+        return ask(n, health::of);
+    }
+
+    private Node ask(Node n, NodeHealth.Source known) {
         Optional<NodeAddress> given = addresses.given(n.name());
         if (given.isPresent()) {
-            return identified(at(n.routed(given.get(), Way.OWN)));
+            return identified(at(n.routed(given.get(), Way.OWN), known));
         }
         if (n.seal() != SealStatus.UNKNOWN || n.trouble() != null) {
             return n;
         }
-        Node asked = at(n);
+        Node asked = at(n, known);
         if (inPods && !asked.withheld()) {
             return inPod(asked);
         }
@@ -140,13 +148,13 @@ final class NodeRoutes {
 
     /// Sends nothing to an address that may not get the token, because it may lead anywhere. One that led to another cluster is
     /// asked again, without the token.
-    private Node at(Node n) {
+    private Node at(Node n, NodeHealth.Source known) {
         Optional<VaultFailure> withheld = addresses.withheld(tried(n));
         if (withheld.isPresent() && !addresses.isForeign(n.asked())) {
             return n.failed(withheld.get());
         }
         try {
-            return answered(n, health.of(n.asked()));
+            return answered(n, known.health(n.asked()));
         } catch (RequestFailedException u) {
             return n.failed(u.why());
         }
@@ -220,8 +228,8 @@ final class NodeRoutes {
 
     /// Makes an entered address the route of the node that answers there.
     /// If it is unreachable or sealed, so is the node that answered there last.
-    private void assign(NodeAddress entered, List<Node> nodes) {
-        Node there = at(NodeList.unnamed(entered, NodeRole.UNKNOWN));
+    private void assign(NodeAddress entered, List<Node> nodes, NodeHealth.Source known) {
+        Node there = at(NodeList.unnamed(entered, NodeRole.UNKNOWN), known);
         if (there.trouble() == null && there.seal() == SealStatus.UNSEALED) {
             owners.remove(entered);
             owner(entered, nodes).ifPresent(n -> owners.put(entered, n.apiAddress()));
@@ -321,10 +329,10 @@ final class NodeRoutes {
     }
 
     /// Reaches the active node at an address that isn't its own.
-    private Node indirectly(Node active) {
+    private Node indirectly(Node active, NodeHealth.Source known) {
         NodeAddress entry = addresses.entry();
         if (active.unrouted() && standbysForward.getAsBoolean()) {
-            Node door = at(NodeList.unnamed(entry, NodeRole.UNKNOWN));
+            Node door = at(NodeList.unnamed(entry, NodeRole.UNKNOWN), known);
             return door.seal() == SealStatus.UNSEALED
                     ? reached(active, entry, Way.PASSED_ON)
                     : active;
@@ -332,7 +340,8 @@ final class NodeRoutes {
         NodeAddress typed = addresses.typed();
         if (active.trouble() instanceof VaultFailure.AddressShared
                 && addresses.objection(active.asked()).isEmpty()
-                && at(NodeList.unnamed(active.asked(), NodeRole.UNKNOWN)).trouble() == null) {
+                && at(NodeList.unnamed(active.asked(), NodeRole.UNKNOWN), known).trouble()
+                        == null) {
             // Finds out now, while the active node still answers there.
             identifier.takesTurns(active.asked());
             return reached(active, active.asked(), Way.BALANCED);
@@ -340,7 +349,8 @@ final class NodeRoutes {
         if (inPods || active.asked().equals(typed)) {
             return active;
         }
-        return identifier.balances(typed) || at(NodeList.unnamed(typed, NodeRole.UNKNOWN)).active()
+        return identifier.balances(typed)
+                        || at(NodeList.unnamed(typed, NodeRole.UNKNOWN), known).active()
                 ? reached(active, typed, Way.BALANCED)
                 : active;
     }

@@ -1,6 +1,5 @@
 package dev.reseat.client.nodes;
 
-import dev.reseat.client.http.Parallel;
 import dev.reseat.client.http.PartReader;
 import dev.reseat.client.http.ReadClient;
 import dev.reseat.client.http.RequestFailedException;
@@ -15,16 +14,21 @@ import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.snapshot.Balancing;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.wave.Lanes;
+import dev.reseat.wave.Wave;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the nodes of a cluster and checks each directly. If the node through which the cluster is read is gone, goes on
@@ -61,9 +65,13 @@ public final class NodesReader {
                         addresses,
                         namespace,
                         new LeaderList(client, addresses, identifier, standbysForward));
-        this.health = new NodeHealth(at -> echoes.note(at, client.health(at)));
+        this.health = new NodeHealth(healthThrough(client));
         this.routes =
                 new NodeRoutes(client, addresses, health, identifier, tokens, standbysForward);
+    }
+
+    private NodeHealth.Source healthThrough(ReadClient through) {
+        return at -> echoes.note(at, through.health(at));
     }
 
     public NodeHealth health() {
@@ -73,8 +81,78 @@ public final class NodesReader {
     /// Reads all nodes of the cluster, including those that are gone. If the token may not list them, returns a partial list
     /// with those that every client can see. Unreadable if no known node answers.
     public Part<List<Node>> part(InstantSource clock) {
+        return part(clock, this::read);
+    }
+
+    /// Reads like [#part(InstantSource)], for a refresh that has just called [#checkOwnCluster()].
+    ///
+    /// @param beside receives the addresses of the listed standbys, and runs while the nodes are asked
+    public Part<List<Node>> partAfterCheck(
+            InstantSource clock, Consumer<List<NodeAddress>> beside) {
+        NodeHealth.Source usual = healthThrough(client);
+        NodeHealth.Source forProbes = healthThrough(client.onProbeConnections());
+        // With TLS, one connection usually carries all probes. Opening it now spares each of them a
+        // handshake.
+        NodeHealth.Source source =
+                at -> (at.equals(at.with("http")) ? usual : forProbes).health(at);
+        return part(
+                clock,
+                () -> {
+                    health.requireAnswering(addresses.entry());
+                    try (HealthWave known = new HealthWave(health, source, lastAsked())) {
+                        return read(known, beside);
+                    }
+                });
+    }
+
+    /// Asks the known nodes for their health, which tells their cluster. See [Cluster#identify()].
+    public Identified identify() {
+        Set<NodeAddress> asked = lastAsked();
+        if (needsCheck(addresses.entry())) {
+            asked.add(addresses.entry());
+        }
+        // Probes come next, and find these connections open.
+        try (HealthWave known =
+                new HealthWave(health, healthThrough(client.onProbeConnections()), asked)) {
+            return new Identified(known);
+        }
+    }
+
+    /// The nodes' answers to [#identify()].
+    public final class Identified {
+        private final HealthWave known;
+
+        private Identified(HealthWave known) {
+            this.known = known;
+        }
+
+        public boolean includes(NodeAddress node) {
+            return known.identified(node);
+        }
+
+        /// Reads like [NodesReader#part(InstantSource)], without asking those nodes again.
+        public Part<List<Node>> part(InstantSource clock) {
+            return NodesReader.this.part(
+                    clock,
+                    () -> {
+                        health.requireAnswering(addresses.entry());
+                        return read(known, _ -> {});
+                    });
+        }
+    }
+
+    /// The addresses of the last reading that may still be asked.
+    private Set<NodeAddress> lastAsked() {
+        return known().stream()
+                .filter(n -> !n.withheld())
+                .map(Node::asked)
+                .filter(at -> addresses.objection(at).isEmpty() || addresses.isForeign(at))
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private Part<List<Node>> part(InstantSource clock, PartReader<Listed> reading) {
         try {
-            Listed found = readOrGoElsewhere();
+            Listed found = readOrGoElsewhere(reading);
             return tell(
                     found.denied() == null
                             ? new Part.Known<>(found.nodes(), clock.instant())
@@ -152,9 +230,9 @@ public final class NodesReader {
         list.forget(node);
     }
 
-    private Listed readOrGoElsewhere() throws RequestFailedException {
+    private Listed readOrGoElsewhere(PartReader<Listed> reading) throws RequestFailedException {
         try {
-            return read();
+            return reading.read();
         } catch (RequestFailedException u) {
             Optional<NodeAddress> other = isGone(u.why()) ? elsewhere() : Optional.empty();
             if (other.isEmpty()) {
@@ -175,7 +253,7 @@ public final class NodesReader {
                 && known.stream().noneMatch(n -> n.apiAddress().equals(addresses.typed()))) {
             known.addFirst(NodeList.unnamed(addresses.typed(), NodeRole.UNKNOWN));
         }
-        return new Listed(Parallel.each(known, routes::ask), null);
+        return new Listed(new Lanes().map(known, Node::apiAddress, routes::ask), null);
     }
 
     /// Returns true if another node of the cluster may still answer.
@@ -194,10 +272,11 @@ public final class NodesReader {
                 .forEach(a -> others.add(NodeList.unnamed(a, NodeRole.UNKNOWN)));
         others.removeIf(
                 n -> addresses.given(n.name()).orElse(n.apiAddress()).equals(addresses.entry()));
-        return Parallel.each(others, routes::ask).stream()
-                .filter(n -> n.trouble() == null && n.seal() == SealStatus.UNSEALED)
-                .min(Comparator.comparing(n -> !n.active()))
-                .map(Node::asked);
+        return new Lanes()
+                .map(others, Node::apiAddress, routes::ask).stream()
+                        .filter(n -> n.trouble() == null && n.seal() == SealStatus.UNSEALED)
+                        .min(Comparator.comparing(n -> !n.active()))
+                        .map(Node::asked);
     }
 
     /// Returns false if a mistyped address leads to another cluster, or if nothing answers there.
@@ -212,13 +291,39 @@ public final class NodesReader {
 
     private Listed read() throws RequestFailedException {
         health.requireAnswering(addresses.entry());
-        checkOwnCluster();
+        try (HealthWave known = new HealthWave(health, healthThrough(client), lastAsked())) {
+            checkOwnCluster();
+            return read(known, _ -> {});
+        }
+    }
+
+    private Listed read(HealthWave known, Consumer<List<NodeAddress>> beside)
+            throws RequestFailedException {
         Listed listed = list.read();
         long listedAt = System.nanoTime();
-        List<Node> reached =
-                oneActive(echoes.measure(listed.nodes(), routes.reach(listed.nodes()), listedAt));
-        listedOnce = true;
-        return new Listed(withoutLeader(reached), listed.denied());
+        List<NodeAddress> standbys =
+                listed.nodes().stream().filter(this::isUsualStandby).map(Node::asked).toList();
+        try (Wave wave = new Wave()) {
+            var reached = wave.start(() -> routes.reach(listed.nodes(), known::take));
+            wave.run(() -> beside.accept(standbys));
+            List<Node> nodes = oneActive(echoes.measure(listed.nodes(), reached.get(), listedAt));
+            listedOnce = true;
+            return new Listed(withoutLeader(nodes), listed.denied());
+        }
+    }
+
+    /// Returns true for a standby that is asked at its listed address, and had no trouble there.
+    private boolean isUsualStandby(Node listed) {
+        return listed.role() == NodeRole.STANDBY
+                && listed.trouble() == null
+                && addresses.given(listed.name()).isEmpty()
+                && addresses.objection(listed.asked()).isEmpty()
+                && known().stream()
+                        .filter(n -> n.apiAddress().equals(listed.apiAddress()))
+                        .allMatch(n ->
+                                n.asked().equals(listed.asked())
+                                        && n.trouble() == null
+                                        && !n.seal().closed());
     }
 
     /// Adds the standby that answers at a load balancer while no node is active. It tells a lost quorum from a lost route.
@@ -262,9 +367,13 @@ public final class NodesReader {
     /// Checks a local address before the token goes there, because a forward can have been restarted to another cluster.
     public void checkOwnCluster() {
         NodeAddress entry = addresses.entry();
-        if (entry.local() || addresses.isForeign(entry)) {
+        if (needsCheck(entry)) {
             health.checkBriefly(entry);
         }
+    }
+
+    private boolean needsCheck(NodeAddress entry) {
+        return entry.local() || addresses.isForeign(entry);
     }
 
     /// Reads the nodes unless that was done, so that their routes are known.

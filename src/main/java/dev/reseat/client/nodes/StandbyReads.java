@@ -1,6 +1,5 @@
 package dev.reseat.client.nodes;
 
-import dev.reseat.client.http.Parallel;
 import dev.reseat.client.http.ReadClient;
 import dev.reseat.client.http.ReadRequest;
 import dev.reseat.client.http.RequestFailedException;
@@ -10,12 +9,31 @@ import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.traits.ServerTraits;
 import dev.reseat.vault.traits.ServerTraits.Standbys;
+import dev.reseat.wave.Lanes;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Checks if standbys that could answer for themselves do so. An administrator can disable it, and a standby whose setup
 /// failed never starts to. Both then forward everything (recorded as "forwarding-standby-mounts-no-forwarding"), and only
 /// the active node runs plugins.
-public record StandbyReads(ReadClient client) {
+public final class StandbyReads {
+    private final ReadClient client;
+    private final Map<NodeAddress, Boolean> forwarding = new ConcurrentHashMap<>();
+
+    /// Creates it for one reading of the nodes.
+    public StandbyReads(ReadClient client) {
+        this.client = client;
+    }
+
+    /// Asks standbys while their health is still being read, so that [#correct] needs no round trip.
+    public void askAhead(ServerTraits byVersion, List<NodeAddress> standbys) {
+        if (byVersion.standbys() == Standbys.ANSWER_FOR_THEMSELVES) {
+            new Lanes().each(standbys, at -> forwarding.put(at, forwards(at)));
+        }
+    }
+
     /// Returns the corrected traits. Changes them only if all reachable standbys forward requests. Without a standby there
     /// is no evidence.
     public ServerTraits correct(ServerTraits byVersion, List<Node> nodes, NodeAddress entry) {
@@ -31,9 +49,14 @@ public record StandbyReads(ReadClient client) {
         boolean unnamed =
                 !nodes.isEmpty() && nodes.stream().allMatch(Node::unrouted) && isStandby(entry);
         List<Boolean> passOn =
-                Parallel.each(
-                        unnamed ? List.of(entry) : standbys.stream().map(Node::asked).toList(),
-                        this::forwards);
+                new Lanes()
+                        .map(
+                                unnamed
+                                        ? List.of(entry)
+                                        : standbys.stream().map(Node::asked).toList(),
+                                at ->
+                                        Optional.ofNullable(forwarding.get(at))
+                                                .orElseGet(() -> forwards(at)));
         boolean all = !passOn.isEmpty() && passOn.stream().allMatch(b -> b);
         return all ? byVersion.withStandbys(Standbys.RUN_NO_PLUGINS) : byVersion;
     }

@@ -1,11 +1,11 @@
 package dev.reseat.client.read;
 
-import dev.reseat.client.http.Parallel;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.snapshot.AllNamespaces;
 import dev.reseat.vault.snapshot.AllNamespaces.NamespaceMounts;
 import dev.reseat.vault.snapshot.NamespaceTree;
+import dev.reseat.wave.Lanes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -45,15 +45,14 @@ public final class AllNamespacesReader {
             namespaces.add(new NamespaceMounts(n, new Part.Awaited<>(), new Part.Awaited<>()));
         }
         publish(tree, false);
-        Parallel.few(
-                NamespaceReader.AT_ONCE,
-                IntStream.range(0, namespaces.size()).boxed().toList(),
-                i -> {
-                    if (!cancelled.getAsBoolean()) {
-                        add(tree, i, reading.apply(every.get(i)));
-                    }
-                    return i;
-                });
+        new Lanes()
+                .each(
+                        IntStream.range(0, namespaces.size()).boxed().toList(),
+                        i -> {
+                            if (!cancelled.getAsBoolean()) {
+                                add(tree, i, reading.apply(every.get(i)));
+                            }
+                        });
         publish(tree, true);
     }
 

@@ -1,6 +1,5 @@
 package dev.reseat.client.read;
 
-import dev.reseat.client.http.Parallel;
 import dev.reseat.client.http.ReadClient;
 import dev.reseat.client.http.ReadRequest;
 import dev.reseat.client.http.ReadResponse;
@@ -15,6 +14,7 @@ import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.Databases.Closed;
+import dev.reseat.wave.Lanes;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -40,8 +40,8 @@ public record DatabaseReader(
     /// Maximum number of engines and of connections per reading, because each costs a request.
     private static final int MOST = 256;
 
-    /// Number of engines read in parallel, and of connections of each.
-    private static final int AT_ONCE = 2;
+    /// Number of engines read in parallel, and of connections of each. Together they fill a node's lanes.
+    private static final int AT_ONCE = 4;
 
     /// Reads the connections of all database engines among these mounts. If the mounts are unreadable, so is the result.
     ///
@@ -56,7 +56,7 @@ public record DatabaseReader(
         cache.retain(engines);
         List<Mount> asked = engines.subList(0, Math.min(engines.size(), MOST));
         AtomicInteger left = new AtomicInteger(MOST);
-        List<Engine> read = Parallel.few(AT_ONCE, asked, m -> engine(m, now, left, onlyNames));
+        List<Engine> read = new Lanes(AT_ONCE).map(asked, m -> engine(m, now, left, onlyNames));
         cache.fill();
         return databases(read, asked.size() < engines.size());
     }
@@ -106,7 +106,8 @@ public record DatabaseReader(
         Map<String, DatabaseConnection> all = new LinkedHashMap<>();
         names.forEach(n -> all.put(n, DatabaseConnection.named(mount.path(), n)));
         List<DatabaseConnection> first = List.copyOf(all.values()).subList(0, most);
-        Parallel.few(AT_ONCE, first, c -> configured(c, denied, closed))
+        new Lanes(AT_ONCE)
+                .map(first, c -> configured(c, denied, closed))
                 .forEach(c -> all.put(c.name(), c));
         return new Engine(
                 mount,

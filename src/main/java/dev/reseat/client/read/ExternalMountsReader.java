@@ -1,6 +1,5 @@
 package dev.reseat.client.read;
 
-import dev.reseat.client.http.Parallel;
 import dev.reseat.client.nodes.NodeList;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
@@ -16,15 +15,19 @@ import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.traits.ServerTraits;
 import dev.reseat.vault.traits.ServerTraits.Standbys;
+import dev.reseat.wave.Lanes;
+import dev.reseat.wave.Wave;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Reads external mounts of many namespaces, as each node that runs plugins lists them. Create a new reader for each
@@ -73,29 +76,48 @@ public final class ExternalMountsReader {
     private ExternalMounts read(
             Part<List<Node>> nodes, Function<Place, List<Part<List<Mount>>>> tables) {
         List<Node> asked = asked(nodes);
-        List<Place> places = new ArrayList<>();
-        for (Namespace n : new NamespacesInReach(connection, gaps, forbidden).find(traits)) {
-            asked.forEach(node -> places.add(new Place(node, n)));
+        Map<Namespace, List<Row>> rows = new TreeMap<>();
+        Namespace here = connection.namespace();
+        Set<Namespace> found;
+        try (Wave wave = new Wave()) {
+            var own = wave.start(() -> rows(List.of(here), asked, tables));
+            var reach =
+                    wave.start(
+                            () -> new NamespacesInReach(connection, gaps, forbidden).find(traits));
+            found = reach.get();
+            rows.putAll(own.get());
         }
-        List<List<Row>> rows =
-                Parallel.few(
-                        NamespaceReader.AT_ONCE,
-                        places,
-                        place -> {
-                            if (silent.contains(place.node().asked())) {
-                                return List.of();
-                            }
-                            return tables.apply(place).stream()
-                                    .flatMap(table -> rows(place, table))
-                                    .toList();
-                        });
+        rows.putAll(rows(found.stream().filter(n -> !n.equals(here)).toList(), asked, tables));
         return new ExternalMounts(
-                withStandbys(rows.stream().flatMap(List::stream).toList(), nodes),
+                withStandbys(rows.values().stream().flatMap(List::stream).toList(), nodes),
                 List.copyOf(gaps),
                 nodeByGap,
                 0,
                 forbidden,
                 hosts(asked, nodes));
+    }
+
+    /// Reads the lists of some namespaces at each node.
+    private Map<Namespace, List<Row>> rows(
+            List<Namespace> namespaces,
+            List<Node> asked,
+            Function<Place, List<Part<List<Mount>>>> tables) {
+        List<Place> places =
+                namespaces.stream()
+                        .flatMap(n -> asked.stream().map(node -> new Place(node, n)))
+                        .toList();
+        Function<Place, List<Row>> read =
+                place -> {
+                    if (silent.contains(place.node().asked())) {
+                        return List.of();
+                    }
+                    return tables.apply(place).stream().flatMap(t -> rows(place, t)).toList();
+                };
+        // Each place has two lists.
+        return new Lanes(Lanes.PER_NODE / 2)
+                .map(places, place -> place.node().asked(), read).stream()
+                        .flatMap(List::stream)
+                        .collect(Collectors.groupingBy(row -> row.mount().namespace()));
     }
 
     /// Repeats the active node's rows for each performance standby that can be probed. Its own lists would only be copies.
@@ -164,7 +186,11 @@ public final class ExternalMountsReader {
         MountTableReader lists =
                 new MountTableReader(
                         connection.client(), place.node()::asked, place.namespace(), own());
-        return List.of(lists.secrets(clock), lists.auths(clock));
+        try (Wave wave = new Wave()) {
+            var secrets = wave.start(() -> lists.secrets(clock));
+            var auths = wave.start(() -> lists.auths(clock));
+            return List.of(secrets.get(), auths.get());
+        }
     }
 
     private Stream<Row> rows(Place place, Part<List<Mount>> table) {

@@ -1,12 +1,12 @@
 package dev.reseat.client.read;
 
-import dev.reseat.client.http.Parallel;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.ExternalMounts.Row;
+import dev.reseat.wave.Lanes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -37,8 +37,6 @@ final class MountProbes {
 
     /// Applies to servers where each failed probe leaves a process behind.
     static final int REFRESHES_BETWEEN_RETRIES = 20;
-
-    private static final int AT_ONCE = 8;
 
     /// Time after which a refresh starts no further probe. Plugins that hang answer none, and each waits for its limit.
     private static final Duration LONGEST = Duration.ofSeconds(10);
@@ -79,15 +77,15 @@ final class MountProbes {
             ExternalMounts listed, boolean again, Function<Row, Found> probe) {
         refreshes++;
         Instant end = clock.instant().plus(LONGEST);
-        Parallel.few(
-                AT_ONCE,
-                due(listed.rows(), again),
-                row -> {
-                    if (clock.instant().isBefore(end)) {
-                        results.put(Place.of(row), result(row, probe.apply(row)));
-                    }
-                    return row;
-                });
+        new Lanes()
+                .each(
+                        due(listed.rows(), again),
+                        Row::node,
+                        row -> {
+                            if (clock.instant().isBefore(end)) {
+                                results.put(Place.of(row), result(row, probe.apply(row)));
+                            }
+                        });
         Set<Place> places = new HashSet<>();
         listed.rows().forEach(r -> places.add(Place.of(r)));
         // A node that was away is probed again when it returns.

@@ -1,6 +1,5 @@
 package dev.reseat.client.read;
 
-import dev.reseat.client.http.Parallel;
 import dev.reseat.client.http.ReadClient;
 import dev.reseat.client.http.ReadRequest;
 import dev.reseat.client.http.RequestFailedException;
@@ -12,6 +11,7 @@ import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.snapshot.NamespaceTree;
 import dev.reseat.vault.snapshot.NamespaceTree.Child;
 import dev.reseat.vault.snapshot.NamespaceTree.Closed;
+import dev.reseat.wave.Lanes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,9 +20,6 @@ import tools.jackson.databind.JsonNode;
 
 /// Finds the namespaces below another one, level by level, a few at a time.
 public record NamespaceReader(ReadClient client, NodeAddress at, int most) {
-    /// Limits parallel requests, because there can be thousands of namespaces and the server has other clients.
-    static final int AT_ONCE = 4;
-
     private static final int DEEPEST = 12;
 
     /// @param why the denied request, if these are only the children that the token can access
@@ -53,7 +50,7 @@ public record NamespaceReader(ReadClient client, NodeAddress at, int most) {
 
     private List<Child> next(List<Child> parents, List<Closed> closed) {
         List<Child> children = new ArrayList<>();
-        for (Level level : Parallel.few(AT_ONCE, parents, this::lookInto)) {
+        for (Level level : new Lanes().map(parents, this::lookInto)) {
             children.addAll(level.children());
             closed.addAll(level.why());
         }

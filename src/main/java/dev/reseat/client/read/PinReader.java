@@ -1,6 +1,5 @@
 package dev.reseat.client.read;
 
-import dev.reseat.client.http.Parallel;
 import dev.reseat.client.http.ReadClient;
 import dev.reseat.client.http.ReadRequest;
 import dev.reseat.client.http.ReadResponse;
@@ -12,6 +11,7 @@ import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Catalog.Pin;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.wave.Lanes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +24,6 @@ import tools.jackson.databind.JsonNode;
 /// Reads pinned versions (Vault from 1.16). Without the right to the list of pins, the settings of a mount still name a pin
 /// that differs from the mount's own version.
 public record PinReader(ReadClient client, NodeAddress at, Namespace namespace) {
-    private static final int AT_ONCE = 8;
 
     /// Maximum number of mounts to ask about in one refresh.
     private static final int MOST = 100;
@@ -94,13 +93,10 @@ public record PinReader(ReadClient client, NodeAddress at, Namespace namespace) 
 
     /// Returns the mounts whose settings could be read.
     private List<Asked> asked(Map<MountPath, String> plugins) {
-        return Parallel.few(
-                        AT_ONCE,
-                        List.copyOf(plugins.entrySet()),
-                        e -> ask(e.getKey(), e.getValue()))
-                .stream()
-                .flatMap(Optional::stream)
-                .toList();
+        return new Lanes()
+                .map(List.copyOf(plugins.entrySet()), e -> ask(e.getKey(), e.getValue())).stream()
+                        .flatMap(Optional::stream)
+                        .toList();
     }
 
     private Optional<Asked> ask(MountPath mount, String plugin) {

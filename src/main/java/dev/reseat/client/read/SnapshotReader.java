@@ -1,6 +1,5 @@
 package dev.reseat.client.read;
 
-import dev.reseat.client.http.Parallel;
 import dev.reseat.client.http.PartReader;
 import dev.reseat.client.http.RequestFailedException;
 import dev.reseat.client.login.TokenReader;
@@ -20,19 +19,19 @@ import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginProgram;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
-import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.ServerTraits;
 import dev.reseat.vault.traits.ServerTraits.AfterFailure;
 import dev.reseat.vault.traits.ServerVersion;
 import dev.reseat.vault.traits.TraitsTable;
+import dev.reseat.wave.Lanes;
+import dev.reseat.wave.Wave;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -51,7 +50,7 @@ public record SnapshotReader(
     /// Maximum number of programs to ask about in one refresh.
     private static final int FILES = 20;
 
-    /// Reads the cluster, and publishes each part as it arrives.
+    /// Reads the cluster, and publishes each part as it arrives. Call [NodesReader#checkOwnCluster()] right before.
     ///
     /// @param timed true if a timer asks, and no person
     public void read(Consumer<ClusterSnapshot> partly, Caches caches, boolean timed) {
@@ -70,39 +69,33 @@ public record SnapshotReader(
                         connection.client(), at::node, namespace(), caches.connections());
         // Each request uses up a limited token, so its remaining uses are read last.
         boolean tokenLast = connection.renewal().limited();
+        ServerTraits assumed = traits();
         AtomicReference<Part<Catalog>> withoutPins = new AtomicReference<>();
-        Parallel.all(
-                List.<Callable<Part<?>>>of(
-                        () -> {
-                            Part<Catalog> catalog = part(() -> readCatalog(caches));
-                            if (!tokenLast
-                                    && catalog.known().flatMap(Catalog::pinsUnread).isPresent()) {
-                                withoutPins.set(catalog);
-                                return catalog;
-                            }
-                            return add(out, catalog, ClusterSnapshot::withCatalog);
-                        },
-                        () -> add(out, nodesAndTheirWays(), ClusterSnapshot::withNodes),
-                        () -> add(out, part(raft::read), ClusterSnapshot::withRaft),
-                        () -> {
-                            if (traits().globalScope() != ServerTraits.GlobalScope.DISPATCHED) {
-                                return new Part.Awaited<>();
-                            }
-                            return add(
-                                    out, part(replication::read), ClusterSnapshot::withReplication);
-                        },
-                        () ->
-                                tokenLast
-                                        ? new Part.Awaited<>()
-                                        : add(out, part(token::facts), ClusterSnapshot::withToken),
-                        () -> add(out, tables.auths(clock), ClusterSnapshot::withAuths),
-                        () -> {
-                            // Database connections belong to mounts, which therefore come first.
-                            Part<List<Mount>> secrets = shown(tables.secrets(clock));
-                            add(out, secrets, ClusterSnapshot::withSecrets);
-                            Part<Databases> found = databases.read(secrets, clock, timed);
-                            return add(out, found, ClusterSnapshot::withDatabases);
-                        }));
+        try (Wave wave = new Wave()) {
+            wave.run(() -> add(out, nodesAndTheirWays(), ClusterSnapshot::withNodes));
+            wave.run(() -> {
+                // Database connections belong to mounts, which therefore come first.
+                Part<List<Mount>> secrets = shown(tables.secrets(clock));
+                add(out, secrets, ClusterSnapshot::withSecrets);
+                add(out, databases.read(secrets, clock, timed), ClusterSnapshot::withDatabases);
+            });
+            wave.run(() -> add(out, tables.auths(clock), ClusterSnapshot::withAuths));
+            wave.run(() -> {
+                Part<Catalog> catalog = part(() -> readCatalog(assumed, caches));
+                if (!tokenLast && catalog.known().flatMap(Catalog::pinsUnread).isPresent()) {
+                    withoutPins.set(catalog);
+                } else {
+                    add(out, catalog, ClusterSnapshot::withCatalog);
+                }
+            });
+            wave.run(() -> add(out, part(raft::read), ClusterSnapshot::withRaft));
+            if (assumed.globalScope() == ServerTraits.GlobalScope.DISPATCHED) {
+                wave.run(() -> add(out, part(replication::read), ClusterSnapshot::withReplication));
+            }
+            if (!tokenLast) {
+                wave.run(() -> add(out, part(token::facts), ClusterSnapshot::withToken));
+            }
+        }
         Part<Catalog> held = withoutPins.get();
         if (held != null) {
             // The mounts can tell their pins, so the catalog comes after them.
@@ -120,15 +113,26 @@ public record SnapshotReader(
             out.publish(s -> s.withRights(new Part.Unreadable<>(why)));
             return;
         }
-        out.publish(s -> {
-            ClusterSnapshot entitled =
-                    s.withRights(part(() -> token.rights(external(s), externalRows(s))));
-            return tokenLast ? entitled : withFiles(entitled, caches);
-        });
         if (tokenLast) {
+            out.publish(s -> withRights(s, token));
             add(out, part(token::facts), ClusterSnapshot::withToken);
+            out.publish(s -> s.withExternal(readExternal(s, at, caches)));
+            return;
         }
-        out.publish(s -> s.withExternal(readExternal(s, at, caches)));
+        try (Wave wave = new Wave()) {
+            var entitled = wave.start(() -> withFiles(withRights(seen, token), caches));
+            var external = wave.start(() -> readExternal(seen, at, caches));
+            // Mounts that hang delay only their own part.
+            ClusterSnapshot rest = entitled.get();
+            out.publish(_ -> rest);
+            Part<ExternalMounts> mounts = external.get();
+            out.publish(s -> s.withExternal(mounts));
+        }
+    }
+
+    private ClusterSnapshot withRights(ClusterSnapshot snapshot, TokenReader token) {
+        return snapshot.withRights(
+                part(() -> token.rights(external(snapshot), externalRows(snapshot))));
     }
 
     /// Adds the details that only single catalog entries have: file names, sources and launch settings. Two versions can't share
@@ -149,13 +153,8 @@ public record SnapshotReader(
                         .sorted(Comparator.comparing(p -> !mounted.contains(entry(p))))
                         .limit(FILES)
                         .toList();
-        Parallel.few(
-                NamespaceReader.AT_ONCE,
-                asked,
-                row -> {
-                    readEntry(row, active, caches, mounted.contains(entry(row)));
-                    return row;
-                });
+        new Lanes()
+                .each(asked, row -> readEntry(row, active, caches, mounted.contains(entry(row))));
         return asked.isEmpty()
                 ? snapshot
                 : snapshot.withCatalog(snapshot.catalog().map(caches::complete));
@@ -204,7 +203,7 @@ public record SnapshotReader(
         return snapshot.mounts().stream().filter(Mount::external).toList();
     }
 
-    /// Reads and probes external mounts last, so that they delay nothing. Skips them during a reload, and for a token with a
+    /// Reads and probes external mounts. Skips them during a reload, and for a token with a
     /// limited number of uses.
     private Part<ExternalMounts> readExternal(
             ClusterSnapshot rest, MountTableNode at, Caches caches) {
@@ -247,17 +246,16 @@ public record SnapshotReader(
         return reading.part(clock);
     }
 
-    private <T> Part<T> add(
+    private <T> void add(
             SnapshotPublisher out,
             Part<T> part,
             BiFunction<ClusterSnapshot, Part<T>, ClusterSnapshot> with) {
         out.publish(s -> with.apply(s, part).withTraits(traits()));
-        return part;
     }
 
-    private Catalog readCatalog(Caches caches) throws RequestFailedException {
+    private Catalog readCatalog(ServerTraits assumed, Caches caches) throws RequestFailedException {
         CatalogReader reader = new CatalogReader(connection.client(), connection.at(), namespace());
-        Catalog catalog = reader.read(traits().pins());
+        Catalog catalog = reader.read(assumed.pins());
         for (Plugin p : catalog.plugins()) {
             if (p.builtin()) {
                 correct(p.build().version());
@@ -291,14 +289,15 @@ public record SnapshotReader(
     }
 
     private Part<List<Node>> nodesAndTheirWays() {
-        Part<List<Node>> found = nodes.part(clock);
+        StandbyReads standbys = new StandbyReads(connection.client());
+        ServerTraits assumed = TraitsTable.of(traits().product(), traits().version());
+        Part<List<Node>> found =
+                nodes.partAfterCheck(clock, listed -> standbys.askAhead(assumed, listed));
         found.known().orElse(List.of()).stream().filter(Node::active).forEach(this::followVersion);
         ServerTraits now = traits();
         ServerTraits byVersion = TraitsTable.of(now.product(), now.version());
         sharedTraits.compareAndSet(
-                now,
-                new StandbyReads(connection.client())
-                        .correct(byVersion, found.known().orElse(List.of()), connection.at()));
+                now, standbys.correct(byVersion, found.known().orElse(List.of()), connection.at()));
         return found;
     }
 

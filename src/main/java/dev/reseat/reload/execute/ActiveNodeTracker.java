@@ -59,10 +59,7 @@ record ActiveNodeTracker(Cluster cluster, EventRecorder recorder, RunClock clock
     /// Records a change of the active node where standbys run plugins too. The new one has restarted them all. Returns true if
     /// there was one.
     boolean noticeChange(BooleanSupplier watching) {
-        Optional<PlannedNode> planned =
-                recorder.run().plan().nodes().stream()
-                        .filter(n -> n.role() == NodeRole.ACTIVE)
-                        .findFirst();
+        Optional<PlannedNode> planned = plannedActive();
         if (planned.isEmpty() || new RateLimit(clock).part(cluster::readNodes).known().isEmpty()) {
             return false;
         }
@@ -72,6 +69,24 @@ record ActiveNodeTracker(Cluster cluster, EventRecorder recorder, RunClock clock
         }
         record(active);
         return true;
+    }
+
+    /// Returns true if a reading of the nodes leaves nothing to [#follow] or to [#noticeChange].
+    boolean isUndisturbed(Part<List<Node>> listed) {
+        Optional<Node> active = active(listed);
+        if (recorder.run().plan().followsActive()) {
+            return active.filter(this::isShown).isPresent() && open().isEmpty();
+        }
+        Optional<PlannedNode> planned = plannedActive();
+        return planned.isEmpty()
+                || listed.known().isEmpty()
+                || active.filter(planned.get()::is).isPresent();
+    }
+
+    private Optional<PlannedNode> plannedActive() {
+        return recorder.run().plan().nodes().stream()
+                .filter(n -> n.role() == NodeRole.ACTIVE)
+                .findFirst();
     }
 
     /// A refused token says nothing about which node is active, and waiting doesn't help.
@@ -109,7 +124,12 @@ record ActiveNodeTracker(Cluster cluster, EventRecorder recorder, RunClock clock
         Runnable task =
                 () ->
                         steps.forEach(s ->
-                                new NodeWatcher(cluster, recorder, clock, threads, s, 0)
+                                new NodeWatcher(
+                                                new Readings(cluster, clock),
+                                                recorder,
+                                                threads,
+                                                s,
+                                                0)
                                         .follow(watching, () -> since));
         recorder.perform(threads, List.of(task));
     }
@@ -125,7 +145,11 @@ record ActiveNodeTracker(Cluster cluster, EventRecorder recorder, RunClock clock
     }
 
     Optional<Node> active() {
-        return cluster.readNodes().known().orElse(List.of()).stream()
+        return active(cluster.readNodes());
+    }
+
+    private static Optional<Node> active(Part<List<Node>> listed) {
+        return listed.known().orElse(List.of()).stream()
                 .filter(n -> n.active() && !hasLeft(n))
                 .findFirst();
     }

@@ -190,7 +190,9 @@ public final class CheckAgain {
         List<String> gaps = untold.stream().distinct().sorted().toList();
         List<String> faults = impaired.stream().distinct().sorted().toList();
         List<ReloadEvent.Setting> settings =
-                new SettingsReader(cluster, recorder.run(), clock, threads).read(listed).read();
+                new SettingsReader(new Readings(cluster, clock), recorder.run(), threads)
+                        .read(listed)
+                        .read();
         if (!settings.isEmpty()) {
             recorder.record(
                     (n, at) -> new ReloadEvent.Inspected(n, at, settings, unconfirmedSoFar()));
@@ -279,7 +281,7 @@ public final class CheckAgain {
         if (!recorder.run().plan().changesSettings()) {
             new ConnectionWatcher(cluster, recorder, clock, () -> true).again(nodes);
         } else if (!nodes.isEmpty()) {
-            new ConnectionMoveWatcher(cluster, recorder, new RateLimit(clock))
+            new ConnectionMoveWatcher(new Readings(cluster, clock), recorder)
                     .again(nodes.getFirst());
         }
         ConnectionResults results = ConnectionResults.of(recorder.run());

@@ -24,13 +24,17 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /// Reads a database connection before and after the request that moves it.
-record ConnectionMoveWatcher(Cluster cluster, EventRecorder recorder, RateLimit limit) {
+record ConnectionMoveWatcher(Readings readings, EventRecorder recorder) {
+    private Cluster cluster() {
+        return readings.cluster();
+    }
+
     private ReloadPlan plan() {
         return recorder.run().plan();
     }
 
     /// Returns why a step must not be sent now. The plan's warnings and its way back rest on a reading that can be minutes old.
-    Optional<Stop> closed(Step step) {
+    Optional<Stop> reasonToStop(Step step) {
         if (!(plan().choice().target() instanceof Connections move)) {
             return Optional.empty();
         }
@@ -38,7 +42,7 @@ record ConnectionMoveWatcher(Cluster cluster, EventRecorder recorder, RateLimit 
                 step.number() == 0 && plan().traits().pins() ? pin(move) : Optional.empty();
         if (pin.isEmpty() && step instanceof Step.PinConnections) {
             // That reading has taken uses of a limited token, more with each engine.
-            return new Preconditions(cluster, limit, plan()).closed(step);
+            return new Preconditions(readings, plan()).reasonToStop(step);
         }
         if (pin.isPresent() || !(step instanceof Step.MoveConnection s)) {
             return pin;
@@ -60,7 +64,7 @@ record ConnectionMoveWatcher(Cluster cluster, EventRecorder recorder, RateLimit 
 
     private Optional<Stop> pin(Connections move) {
         AtomicReference<Optional<Catalog>> catalog = new AtomicReference<>(Optional.empty());
-        cluster.read(s -> catalog.set(s.catalog().known()));
+        cluster().read(s -> catalog.set(s.catalog().known()));
         Catalog read =
                 catalog.get()
                         .filter(c -> c.pinUnread(PluginType.DATABASE, move.plugin()).isEmpty())
@@ -153,8 +157,8 @@ record ConnectionMoveWatcher(Cluster cluster, EventRecorder recorder, RateLimit 
     }
 
     private Part<DatabaseConnection> read(NodeAddress node, Connections.Config connection) {
-        return limit.part(
-                () -> cluster.readConnection(node, connection.engine(), connection.name()));
+        return new RateLimit(readings.clock())
+                .part(() -> cluster().readConnection(node, connection.engine(), connection.name()));
     }
 
     private void record(ConnectionResult result, String node) {

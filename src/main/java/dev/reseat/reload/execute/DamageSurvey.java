@@ -19,6 +19,7 @@ import dev.reseat.vault.snapshot.Balancing;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.wave.Lanes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -77,7 +78,9 @@ final class DamageSurvey {
         }
         boolean bad = step instanceof Step.StepDown || badSign(step);
         if (!bad && (step instanceof Step.Reload || localReloadSpreads())) {
-            probeNeighbors(step.nodes().stream().map(recorder.run().nodes()::get).toList());
+            probeNeighbors(
+                    step.nodes().stream().map(recorder.run().nodes()::get).toList(),
+                    new Readings(cluster, clock));
             bad = badSign(step);
         }
         if (bad) {
@@ -95,17 +98,39 @@ final class DamageSurvey {
     }
 
     /// Probes the mounts that may share a process with planned ones.
-    void probeNeighbors(List<PlannedNode> at) {
+    void probeNeighbors(List<PlannedNode> at, Readings readings) {
+        look(
+                localReloadSpreads() ? running() : visible(at),
+                neighbors(),
+                List.of(),
+                false,
+                readings);
+    }
+
+    /// Returns what [#probeNeighbors] asks first.
+    List<Question<?>> neighborProbes(List<PlannedNode> at) {
+        List<Question<?>> probes = new ArrayList<>();
+        for (PlannedNode node : visible(at)) {
+            neighbors().forEach(mount -> probes.add(probeQuestion(node, mount)));
+        }
+        return probes;
+    }
+
+    private Question.OfProbe probeQuestion(PlannedNode node, MountLocation mount) {
+        return new Question.OfProbe(node.asked(), mount, recorder.run().probeLimit());
+    }
+
+    private static List<PlannedNode> visible(List<PlannedNode> nodes) {
+        return nodes.stream().filter(n -> n.unseen() == null).toList();
+    }
+
+    private List<MountLocation> neighbors() {
         ReloadPlan plan = recorder.run().plan();
         Set<MountLocation> mounts = new TreeSet<>(plan.interrupted());
-        List<PlannedNode> nodes;
         if (localReloadSpreads()) {
             plan.mounts().forEach(m -> mounts.add(plan.locate(m)));
-            nodes = running();
-        } else {
-            nodes = at.stream().filter(n -> n.unseen() == null).toList();
         }
-        look(nodes, mounts.stream().limit(MAX_NEIGHBORS).toList(), List.of(), false);
+        return mounts.stream().limit(MAX_NEIGHBORS).toList();
     }
 
     /// Reads and probes the mounts of the earlier steps again. They were seen before the later ones were sent.
@@ -132,7 +157,7 @@ final class DamageSurvey {
         plan.mounts().stream()
                 .filter(PlannedMount::external)
                 .forEach(m -> mounts.add(plan.locate(m)));
-        look(running(), mounts, external.gaps(), true);
+        look(running(), mounts, external.gaps(), true, new Readings(cluster, clock));
     }
 
     /// Nodes that answer and run their own plugins. Falls back to the plan's nodes if the cluster lists none.
@@ -148,9 +173,7 @@ final class DamageSurvey {
                         .filter(n -> !n.seal().closed() && n.failure().isEmpty())
                         .map(n -> PlannedNode.of(n.named(balancing.answering(n))))
                         .toList();
-        return running.isEmpty()
-                ? recorder.run().nodes().stream().filter(n -> n.unseen() == null).toList()
-                : running;
+        return running.isEmpty() ? visible(recorder.run().nodes()) : running;
     }
 
     /// @param again true to also check the reloaded mounts again
@@ -158,7 +181,8 @@ final class DamageSurvey {
             List<PlannedNode> nodes,
             Collection<MountLocation> mounts,
             List<String> gaps,
-            boolean again) {
+            boolean again,
+            Readings readings) {
         // A mount that was down a moment ago counts as down until it answers.
         Found found =
                 new Found(
@@ -200,7 +224,7 @@ final class DamageSurvey {
                                 otherMounts,
                                 node.name(),
                                 found.untold(),
-                                (there, mount) -> probe(node, there, mount, found));
+                                (there, mount) -> probe(node, there, mount, found, readings));
             });
         }
         recorder.perform(threads, tasks);
@@ -291,27 +315,42 @@ final class DamageSurvey {
         mute.remove(name);
         HangBudget hangBudget = new HangBudget();
         Duration end = clock.elapsed().plus(WaitTimes.AFTER_TROUBLE);
+        record Look(int step, NodeWatcher watcher, int mount) {}
+        List<Look> looks = new ArrayList<>();
         for (Step step : run.plan().steps()) {
             if (step.number() < until
                     && step.nodes().contains(column)
-                    && run.steps().get(step.number()).touched()
-                    && !new NodeWatcher(cluster, recorder, clock, threads, step, column)
-                            .again(end, hangBudget)) {
-                mute.add(name);
-                if (!hangBudget.lasts()
-                        || clock.elapsed().compareTo(end.plus(WaitTimes.FOR_CHANGE)) > 0) {
-                    // Each further step would wait as long.
-                    return;
-                }
+                    && run.steps().get(step.number()).touched()) {
+                NodeWatcher watcher =
+                        new NodeWatcher(
+                                new Readings(cluster, clock), recorder, threads, step, column);
+                step.mounts().stream()
+                        .filter(m -> run.plan().mounts().get(m).external())
+                        .forEach(m -> looks.add(new Look(step.number(), watcher, m)));
             }
         }
+        AtomicInteger lastStep = new AtomicInteger(Integer.MAX_VALUE);
+        new Lanes(threads)
+                .each(
+                        looks,
+                        look -> {
+                            if (look.step() <= lastStep.get()
+                                    && !look.watcher().again(look.mount(), end, hangBudget)) {
+                                mute.add(name);
+                                if (!hangBudget.lasts()
+                                        || clock.elapsed().compareTo(end.plus(WaitTimes.FOR_CHANGE))
+                                                > 0) {
+                                    // Each further step would wait as long.
+                                    lastStep.accumulateAndGet(look.step(), Math::min);
+                                }
+                            }
+                        });
     }
 
-    private Probe probe(PlannedNode node, Cluster there, MountLocation mount, Found found) {
+    private Probe probe(
+            PlannedNode node, Cluster there, MountLocation mount, Found found, Readings readings) {
         DownMount.Key key = new DownMount.Key(mount, node.name());
-        Supplier<Probe> once =
-                () -> there.probe(node.asked(), mount.path(), recorder.run().probeLimit());
-        Supplier<Probe> ask = () -> new RateLimit(clock).probe(once);
+        Supplier<Probe> ask = () -> readings.probe(probeQuestion(node, mount)).answer();
         Probe probe = ask.get();
         boolean missed =
                 probe instanceof Probe.CannotTell

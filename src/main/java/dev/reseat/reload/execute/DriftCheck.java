@@ -5,12 +5,12 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.Stop;
-import dev.reseat.vault.Cluster;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Repeats the checks just before a request. Reads and probes each of its mounts at every node. For a reload by name it
@@ -30,11 +29,11 @@ import java.util.stream.Collectors;
 /// Compares only the asked node with the plan, and what runs only at the plan's first node. Other nodes may run something
 /// else, and each cell starts from its own reading. But each of them has to answer.
 final class DriftCheck {
-    private final Cluster cluster;
+    private final Readings readings;
     private final EventRecorder recorder;
-    private final RunClock clock;
     private final Executor threads;
     private final Map<Integer, HangBudget> hangBudgets;
+    private final Step step;
     private final Queue<String> differences = new ConcurrentLinkedQueue<>();
     private final Queue<String> settings = new ConcurrentLinkedQueue<>();
     private final Queue<String> unread = new ConcurrentLinkedQueue<>();
@@ -42,42 +41,60 @@ final class DriftCheck {
 
     /// @param hangBudgets by node, for the whole run
     DriftCheck(
-            Cluster cluster,
+            Readings readings,
             EventRecorder recorder,
-            RunClock clock,
             Executor threads,
-            Map<Integer, HangBudget> hangBudgets) {
-        this.hangBudgets = hangBudgets;
-        this.cluster = cluster;
-        this.clock = clock;
+            Map<Integer, HangBudget> hangBudgets,
+            Step step) {
+        this.readings = readings;
         this.recorder = recorder;
         this.threads = threads;
+        this.hangBudgets = hangBudgets;
+        this.step = step;
+    }
+
+    List<Question<?>> questions() {
+        List<Question<?>> questions = new ArrayList<>();
+        nodes().forEach(n -> questions.addAll(watcher(n).questionsBefore(hangBudget(n))));
+        pinQuestion().ifPresent(questions::add);
+        return questions;
+    }
+
+    /// Includes the asked node even if its answer can't count, to detect changes by others.
+    private List<Integer> nodes() {
+        ReloadPlan plan = recorder.run().plan();
+        return step.nodes().stream()
+                .filter(n -> plan.nodes().get(n).unseen() == null || n == plan.askedNode(step))
+                .toList();
+    }
+
+    private NodeWatcher watcher(int node) {
+        return new NodeWatcher(readings, recorder, threads, step, node);
+    }
+
+    private HangBudget hangBudget(int node) {
+        return hangBudgets.computeIfAbsent(node, _ -> new HangBudget());
+    }
+
+    private void look(int node) {
+        NodeWatcher.Before found = watcher(node).before(hangBudget(node));
+        unread.addAll(found.unread());
+        if (node == recorder.run().plan().askedNode(step)) {
+            differences.addAll(found.differences());
+            settings.addAll(found.settings());
+            looked.set(true);
+        }
     }
 
     /// Returns why the step must not be sent now. Empty if it may be sent. A read that worked before and now
     /// fails is a reason, but a missing right is not.
-    ///
-    /// @param atEachNode creates one task per node
-    Optional<Stop> closed(Step step, Function<RunExecution.NodeTask, List<Runnable>> atEachNode) {
-        Optional<Stop> others = byName(step);
+    Optional<Stop> reasonToStop() {
+        Optional<Stop> others = byName();
         if (others.isPresent()) {
             return others;
         }
-        int asked = recorder.run().plan().askedNode(step);
-        recorder.perform(
-                threads,
-                atEachNode.apply((watcher, node) -> {
-                    NodeWatcher.Before found =
-                            watcher.before(
-                                    hangBudgets.computeIfAbsent(node, _ -> new HangBudget()));
-                    unread.addAll(found.unread());
-                    if (node == asked) {
-                        differences.addAll(found.differences());
-                        settings.addAll(found.settings());
-                        looked.set(true);
-                    }
-                }));
-        pins(step);
+        recorder.perform(threads, nodes().stream().<Runnable>map(n -> () -> look(n)).toList());
+        pinQuestion().ifPresent(this::comparePins);
         if (!differences.isEmpty()) {
             return Optional.of(changed(some(differences)));
         }
@@ -99,18 +116,21 @@ final class DriftCheck {
     }
 
     /// A pin that somebody set or moved since decides what the mounts start. No mount table shows it before the reload.
-    private void pins(Step step) {
+    private Optional<Question.OfPins> pinQuestion() {
         ReloadPlan plan = recorder.run().plan();
         Map<MountPath, String> plugins = new HashMap<>();
         step.checked().stream()
                 .map(plan.mounts()::get)
                 .filter(m -> m.external() && !m.overridesPin())
                 .forEach(m -> plugins.put(m.path(), m.plugin()));
-        if (!plan.traits().pins() || plugins.isEmpty()) {
-            return;
-        }
-        Part<Map<MountPath, String>> read =
-                new RateLimit(clock).part(() -> cluster.readPins(plugins));
+        return plan.traits().pins() && !plugins.isEmpty()
+                ? Optional.of(new Question.OfPins(plugins))
+                : Optional.empty();
+    }
+
+    private void comparePins(Question.OfPins question) {
+        ReloadPlan plan = recorder.run().plan();
+        Part<Map<MountPath, String>> read = readings.part(question);
         // Ignore a missing right, because the plan couldn't read the pins either.
         if (read instanceof Part.Unreadable<?> u
                 && !(u.why() instanceof VaultFailure.Denied)
@@ -120,7 +140,7 @@ final class DriftCheck {
         Optional<Map<MountPath, String>> pins = read.known();
         for (int mount : step.checked()) {
             PlannedMount m = plan.mounts().get(mount);
-            if (pins.isPresent() && plugins.containsKey(m.path())) {
+            if (pins.isPresent() && question.plugins().containsKey(m.path())) {
                 String configured = plan.versionAt(step, m);
                 String pinned = plan.pinAt(step, m);
                 String now = pins.get().getOrDefault(m.path(), configured);
@@ -141,13 +161,13 @@ final class DriftCheck {
 
     /// Lists the mounts again, because a name matches every mount that has the plugin when the request arrives, even
     /// unreviewed ones. No request is in flight yet, so reading whole lists doesn't block.
-    private Optional<Stop> byName(Step step) {
+    private Optional<Stop> byName() {
         ReloadPlan plan = recorder.run().plan();
         if (!step.byName() || !(plan.choice().target() instanceof ReloadTarget.OfPlugin plugin)) {
             return Optional.empty();
         }
         AtomicReference<Optional<ClusterSnapshot>> last = new AtomicReference<>(Optional.empty());
-        cluster.read(s -> last.set(Optional.of(s)));
+        readings.cluster().read(s -> last.set(Optional.of(s)));
         if (last.get().isEmpty()) {
             return Stop.checkFailed("Not sent, because the final check couldn’t read the mounts.");
         }

@@ -1,5 +1,6 @@
 package dev.reseat.reload.execute;
 
+import dev.reseat.reload.Check;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
@@ -10,6 +11,7 @@ import dev.reseat.reload.verdict.StopConditions;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.snapshot.Node;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -26,46 +28,74 @@ record FinalCheck(
         Executor threads,
         DamageSurvey survey) {
 
+    private static final Question.OfNodes NODES = new Question.OfNodes();
+
+    /// The nodes, and the readings that were asked for in the same wave.
+    private record Look(Part<List<Node>> listed, Readings readings) {}
+
     void take(BooleanSupplier watching) {
         ReloadPlan plan = recorder.run().plan();
         ActiveNodeTracker tracker = new ActiveNodeTracker(cluster, recorder, clock);
-        boolean changed = tracker.follow(threads, watching);
         Optional<Step> last =
                 plan.steps().reversed().stream()
                         .filter(s -> recorder.run().steps().get(s.number()).touched())
                         .findFirst();
         if (last.isEmpty() || plan.mounts().isEmpty() || !watching.getAsBoolean()) {
-            if (changed) {
+            if (tracker.follow(threads, watching)) {
                 survey.everything();
             }
             return;
         }
-        changed |= !plan.followsActive() && tracker.noticeChange(watching);
         // A step that stops the run has just checked everything.
         boolean surveyed = StopConditions.after(recorder.run(), last.get().number()).isPresent();
         boolean whole = recorder.run().finished() && recorder.run().cells().counts().failed() == 0;
-        if (changed || (!surveyed && !whole)) {
-            survey.everything();
-        } else if (!surveyed) {
+        if (!surveyed && whole) {
             survey.before(last.get());
         }
-        inspect(watching);
+        if (surveyed || whole) {
+            // The lead is read after the evidence, which counts only if the same node still has it.
+            Look look = look();
+            if (tracker.isUndisturbed(look.listed())) {
+                inspect(look, watching);
+                return;
+            }
+        }
+        boolean changed =
+                plan.followsActive()
+                        ? tracker.follow(threads, watching)
+                        : tracker.noticeChange(watching);
+        if (changed || (!surveyed && !whole)) {
+            survey.everything();
+        }
+        inspect(look(), watching);
     }
 
-    private void inspect(BooleanSupplier watching) {
+    private Look look() {
         ReloadPlan plan = recorder.run().plan();
         if (plan.clusterWide() && !plan.lasting().isEmpty()) {
             // A new active node lists its standbys only a moment later.
             clock.pause(WaitTimes.FOR_STANDBYS);
         }
-        Part<List<Node>> listed = new RateLimit(clock).part(cluster::readNodes);
+        Readings readings = new Readings(cluster, clock);
+        List<Question<?>> questions = new ArrayList<>(List.of(NODES));
+        questions.addAll(new SettingsReader(readings, recorder.run(), threads).questions());
+        if (!plan.says(Check.Code.TOKEN_USES_LIMITED)) {
+            readings.askAhead(questions, threads);
+        }
+        return new Look(readings.part(NODES), readings);
+    }
+
+    private void inspect(Look look, BooleanSupplier watching) {
+        Part<List<Node>> listed = look.listed();
         List<Node> nodes = listed.known().orElse(List.of());
-        if (!Preconditions.joined(plan, nodes).isEmpty()) {
+        Readings readings = look.readings();
+        if (!Preconditions.joined(recorder.run().plan(), nodes).isEmpty()) {
             // A node that returns starts every mount as it is set.
             survey.everything();
+            readings = new Readings(cluster, clock);
         }
         SettingsReader.Settings settings =
-                new SettingsReader(cluster, recorder.run(), clock, threads).read(nodes);
+                new SettingsReader(readings, recorder.run(), threads).read(nodes);
         List<String> unconfirmed = unconfirmed(nodes, isGone(listed) || !settings.complete());
         recorder.record((n, at) -> new ReloadEvent.Inspected(n, at, settings.read(), unconfirmed));
         new OutageCheck(cluster, recorder, clock).take(nodes, watching);

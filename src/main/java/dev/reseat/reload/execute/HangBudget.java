@@ -1,12 +1,12 @@
 package dev.reseat.reload.execute;
 
 import dev.reseat.vault.answer.Probe;
+import dev.reseat.wave.Lanes;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// Limits how many mounts that hang are waited for, because each takes the whole time limit of a probe. Thread-safe.
 final class HangBudget {
-    /// Two rounds of a [ParallelProbes].
-    private static final int MOST = 16;
+    private static final int MOST = Lanes.PER_NODE;
 
     private final AtomicInteger left = new AtomicInteger(MOST);
 

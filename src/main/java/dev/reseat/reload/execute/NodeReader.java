@@ -8,6 +8,7 @@ import dev.reseat.reload.ReloadEvent.Trouble;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.state.Cell;
 import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.StepState;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.TestRead;
@@ -22,7 +23,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and probes the mounts of a step at one node. Journals only new results. Several threads can use it, each
@@ -34,7 +34,7 @@ final class NodeReader {
     static final String NO_MOUNT = "this node has no such mount";
     static final String FORWARDED = "passes questions on to the active node";
 
-    private final Cluster cluster;
+    private final Readings readings;
     private final EventRecorder recorder;
     private final RunClock clock;
     private final Step step;
@@ -48,10 +48,10 @@ final class NodeReader {
     /// Response times of the probes that were answered in this round, in milliseconds.
     private final Queue<Long> answers = new ConcurrentLinkedQueue<>();
 
-    NodeReader(Cluster cluster, EventRecorder recorder, RunClock clock, Step step, int node) {
-        this.cluster = cluster;
+    NodeReader(Readings readings, EventRecorder recorder, Step step, int node) {
+        this.readings = readings;
         this.recorder = recorder;
-        this.clock = clock;
+        this.clock = readings.clock();
         this.step = step;
         this.node = node;
         this.planned = recorder.run().nodes().get(node);
@@ -85,16 +85,33 @@ final class NodeReader {
         return recorder.run().plan().mounts().get(mount);
     }
 
+    Question.OfMount mountQuestion(int mount) {
+        return new Question.OfMount(planned.asked(), planned(mount).path());
+    }
+
+    Question.OfProbe probeQuestion(int mount) {
+        ReloadRun run = recorder.run();
+        Cell cell = run.cells().at(mount, node);
+        // A hanging plugin reloads slowly, which lengthens the limit. Wait that long only once.
+        boolean hung =
+                cell.probe() instanceof Probe.Down d
+                        && d.silent()
+                        && cell.state() instanceof CellState.Down;
+        return new Question.OfProbe(
+                planned.asked(),
+                run.plan().locate(planned(mount)),
+                hung ? Cluster.PROBE_LIMIT : run.probeLimit());
+    }
+
     /// Reads a mount. Journals only new results; the first reading after the answer always counts as new.
     MountReading read(int mount) {
-        Duration start = clock.elapsed();
-        MountReading.NotReadable gone = silent;
-        MountReading seen =
-                gone == null
-                        ? new RateLimit(clock)
-                                .mount(() ->
-                                        cluster.readMount(planned.asked(), planned(mount).path()))
-                        : gone;
+        MountReading seen = silent;
+        long took = 0;
+        if (seen == null) {
+            Readings.Timed<MountReading> read = readings.mount(mountQuestion(mount));
+            seen = read.answer();
+            took = read.took().toMillis();
+        }
         if (seen instanceof MountReading.NotReadable n
                 && (n.why() instanceof VaultFailure.Unreachable
                         || n.why() instanceof VaultFailure.TimedOut)) {
@@ -111,7 +128,6 @@ final class NodeReader {
         if (toldNothing) {
             speechless = true;
         }
-        long took = clock.elapsed().minus(start).toMillis();
         CellRef place = new CellRef(mount, node);
         boolean ended = recorder.run().steps().get(step.number()) instanceof StepState.Ended;
         boolean first = ended && readSinceTheEnd.add(mount);
@@ -181,7 +197,8 @@ final class NodeReader {
             return;
         }
         Duration start = clock.elapsed();
-        TestResult result = new RateLimit(clock).test(() -> cluster.test(planned.asked(), read));
+        TestResult result =
+                new RateLimit(clock).test(() -> readings.cluster().test(planned.asked(), read));
         long took = clock.elapsed().minus(start).toMillis();
         recorder.record(
                 (n, at) -> new ReloadEvent.Tested(n, at, new CellRef(mount, node), result, took));
@@ -194,16 +211,9 @@ final class NodeReader {
         if (silent != null || !hangBudget.lasts()) {
             return false;
         }
-        // A hanging plugin reloads slowly, which lengthens the limit. Wait that long only once.
-        boolean hung =
-                recorder.run().cells().at(mount, node).probe() instanceof Probe.Down d
-                        && d.silent()
-                        && recorder.run().cells().at(mount, node).state() instanceof CellState.Down;
-        Duration limit = hung ? Cluster.PROBE_LIMIT : recorder.run().probeLimit();
-        Duration start = clock.elapsed();
-        Supplier<Probe> once = () -> cluster.probe(planned.asked(), planned(mount).path(), limit);
-        Probe probe = hangBudget.spend(new RateLimit(clock).probe(once));
-        long took = clock.elapsed().minus(start).toMillis();
+        Readings.Timed<Probe> sent = readings.probe(probeQuestion(mount));
+        Probe probe = hangBudget.spend(sent.answer());
+        long took = sent.took().toMillis();
         if (probe instanceof Probe.Serves) {
             answers.add(took);
         }

@@ -19,6 +19,7 @@ import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.wave.Lanes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -62,25 +63,19 @@ public final class NodeWatcher {
     private final Step step;
     private final int node;
     private final NodeReader reader;
-    private final ParallelProbes parallel;
+    private final Lanes parallel;
     private final HangBudget hangBudget = new HangBudget();
     private final Set<Integer> probedSinceTheEnd = ConcurrentHashMap.newKeySet();
     private final Set<Integer> probedAgain = ConcurrentHashMap.newKeySet();
 
-    NodeWatcher(
-            Cluster cluster,
-            EventRecorder recorder,
-            RunClock clock,
-            Executor threads,
-            Step step,
-            int node) {
-        this.cluster = cluster;
+    NodeWatcher(Readings readings, EventRecorder recorder, Executor threads, Step step, int node) {
+        this.cluster = readings.cluster();
         this.recorder = recorder;
-        this.clock = clock;
+        this.clock = readings.clock();
         this.step = step;
         this.node = node;
-        this.reader = new NodeReader(cluster, recorder, clock, step, node);
-        this.parallel = new ParallelProbes(threads);
+        this.reader = new NodeReader(readings, recorder, step, node);
+        this.parallel = new Lanes(threads);
     }
 
     /// The result of the check before a step, as clauses for the user.
@@ -89,6 +84,16 @@ public final class NodeWatcher {
     /// @param settings the other versions that are set on a standby, which may only have missed a change
     /// @param unread what could not be read although the token has the right
     record Before(List<String> differences, List<String> settings, List<String> unread) {}
+
+    /// Returns what [#before] asks, in its order.
+    List<Question<?>> questionsBefore(HangBudget waiting) {
+        List<Question<?>> questions = new ArrayList<>();
+        step.checked().forEach(mount -> questions.add(reader.mountQuestion(mount)));
+        if (waiting.lasts()) {
+            toProbe().forEach(mount -> questions.add(reader.probeQuestion(mount)));
+        }
+        return questions;
+    }
 
     /// Reads and probes every mount of the step, before it is sent. A standby learns of a change a moment after the active
     /// node, so a difference counts only if it is still there after [#WaitTimes.FOR_STANDBYS].
@@ -99,12 +104,11 @@ public final class NodeWatcher {
         List<String> settings = new ArrayList<>();
         List<String> unread = new ArrayList<>();
         Duration begun = clock.elapsed();
-        for (int mount : step.checked()) {
-            MountReading seen = reader.read(mount);
-            while (clock.elapsed().minus(begun).compareTo(repeatFor(mount, seen)) < 0) {
-                clock.pause(SHORTEST);
-                seen = reader.read(mount);
-            }
+        List<Integer> mounts = step.checked();
+        List<MountReading> read = parallel.map(mounts, mount -> readSettled(mount, begun));
+        for (int i = 0; i < mounts.size(); i++) {
+            int mount = mounts.get(i);
+            MountReading seen = read.get(i);
             Optional<String> setting = otherSettingOfStandby(mount, seen);
             if (setting.isPresent()) {
                 settings.add(setting.get());
@@ -120,6 +124,15 @@ public final class NodeWatcher {
                     reader.test(mount);
                 });
         return new Before(differences, settings, unread);
+    }
+
+    private MountReading readSettled(int mount, Duration begun) {
+        MountReading seen = reader.read(mount);
+        while (clock.elapsed().minus(begun).compareTo(repeatFor(mount, seen)) < 0) {
+            clock.pause(SHORTEST);
+            seen = reader.read(mount);
+        }
+        return seen;
     }
 
     /// Time for which a reading is repeated. A standby that restarts its core forwards requests meanwhile.
@@ -214,24 +227,12 @@ public final class NodeWatcher {
                 : Optional.empty();
     }
 
-    /// Reads and probes each external mount again, for example after its node restarted.
+    /// Reads and probes a mount again, for example after its node restarted. One that responded a moment ago may only be restarting,
+    /// so it gets some time.
     ///
     /// @param end the time until which a mount that tells nothing is asked again, by [RunClock#elapsed()]
-    /// @return false if one of them told nothing
-    boolean again(Duration end, HangBudget waiting) {
-        AtomicBoolean told = new AtomicBoolean(true);
-        parallel.each(
-                step.mounts().stream().filter(m -> planned(m).external()).toList(),
-                mount -> {
-                    if (!again(mount, end, waiting)) {
-                        told.set(false);
-                    }
-                });
-        return told.get();
-    }
-
-    /// A mount that responded a moment ago may only be restarting, so it gets some time.
-    private boolean again(int mount, Duration end, HangBudget waiting) {
+    /// @return false if it told nothing
+    boolean again(int mount, Duration end, HangBudget waiting) {
         while (true) {
             MountReading seen = reader.read(mount);
             if (seen instanceof MountReading.Own own && planned(mount).isNot(own)) {
@@ -306,7 +307,11 @@ public final class NodeWatcher {
             reader.nextRound();
             // A slow reload would use up a limited token before its result can be read.
             if (!recorder.run().plan().says(Check.Code.TOKEN_USES_LIMITED)) {
-                step.mounts().stream().filter(m -> planned(m).changes()).forEach(reader::read);
+                for (int mount : step.mounts()) {
+                    if (planned(mount).changes() && !(state() instanceof StepState.Ended)) {
+                        reader.read(mount);
+                    }
+                }
             }
             awaitAnswer(pause);
         }
@@ -366,9 +371,9 @@ public final class NodeWatcher {
         return recorder.run().steps().get(step.number());
     }
 
-    /// Pauses for some time, but only until the answer is there.
-    private void awaitAnswer(Duration most) {
-        Duration end = clock.elapsed().plus(most);
+    /// Pauses for some time, but only until the answer is there, and for a second at most.
+    void awaitAnswer(Duration most) {
+        Duration end = clock.elapsed().plus(Collections.min(List.of(most, LONGEST)));
         while (!(state() instanceof StepState.Ended) && clock.elapsed().compareTo(end) < 0) {
             clock.pause(MOMENT);
         }

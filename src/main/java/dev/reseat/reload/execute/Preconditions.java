@@ -8,7 +8,6 @@ import dev.reseat.reload.Stop;
 import dev.reseat.reload.TokenUses;
 import dev.reseat.reload.plan.ExpectedNodes;
 import dev.reseat.text.Plurals;
-import dev.reseat.vault.Cluster;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.answer.VaultFailure;
@@ -23,18 +22,34 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Checks before each request that the planned node is still active, all planned nodes answer and the token lasts.
-public record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
+public final class Preconditions {
+    private static final Question.OfToken TOKEN = new Question.OfToken();
+    private static final Question.OfNodes NODES = new Question.OfNodes();
+    static final List<Question<?>> QUESTIONS = List.of(TOKEN, NODES);
+
+    private final Readings readings;
+
+    private final ReloadPlan plan;
+
+    Preconditions(Readings readings, ReloadPlan plan) {
+        this.readings = readings;
+
+        this.plan = plan;
+    }
+
     /// Returns why the step must not be sent now. Empty if it may be sent.
-    Optional<Stop> closed(Step step) {
+    Optional<Stop> reasonToStop(Step step) {
         return token(step)
                 .or(() -> nodes(step))
-                .or(() -> CatalogFinalCheck.stop(cluster, limit, plan, step));
+                .or(() ->
+                        CatalogFinalCheck.stop(
+                                readings.cluster(), new RateLimit(readings.clock()), plan, step));
     }
 
     /// Only the server decides if the token is valid. Its expiry time is not compared, because this computer's clock may
     /// differ.
     private Optional<Stop> token(Step step) {
-        Part<TokenFacts> token = limit.part(cluster::readToken);
+        Part<TokenFacts> token = readings.part(TOKEN);
         if (token instanceof Part.Unreadable<TokenFacts>(VaultFailure.TokenRefused why)) {
             return Optional.of(new Stop(Stop.Code.TOKEN_REFUSED, why.what() + " " + why.advice()));
         }
@@ -65,7 +80,7 @@ public record Preconditions(Cluster cluster, RateLimit limit, ReloadPlan plan) {
     }
 
     private Optional<Stop> nodes(Step step) {
-        return switch (limit.part(cluster::readNodes)) {
+        return switch (readings.part(NODES)) {
             case Part.Known<List<Node>>(var nodes, _) ->
                     asked(nodes, step)
                             .or(() -> nodeLeft(nodes))

@@ -4,6 +4,7 @@ import dev.reseat.text.Plurals;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.wave.Lanes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
@@ -18,13 +19,13 @@ final class ProbeRound {
 
     private final Cluster cluster;
     private final RunClock clock;
-    private final ParallelProbes parallel;
+    private final Lanes parallel;
     private final HangBudget hangBudget = new HangBudget();
 
     ProbeRound(Cluster cluster, RunClock clock, Executor threads) {
         this.cluster = cluster;
         this.clock = clock;
-        this.parallel = new ParallelProbes(threads);
+        this.parallel = new Lanes(threads);
     }
 
     /// @param untold receives a clause about the mounts that were left out

@@ -22,20 +22,21 @@ record RateLimit(RunClock clock) {
     }
 
     MountReading mount(Supplier<MountReading> read) {
-        return retried(
-                read,
-                seen ->
-                        seen instanceof MountReading.NotReadable(var why)
-                                ? wait(why)
-                                : Optional.empty());
+        return retried(read, RateLimit::pauseAfter);
+    }
+
+    static Optional<Duration> pauseAfter(MountReading seen) {
+        return seen instanceof MountReading.NotReadable(var why) ? wait(why) : Optional.empty();
     }
 
     Probe probe(Supplier<Probe> probe) {
-        return retried(
-                probe,
-                p ->
-                        Optional.of(SHORTEST)
-                                .filter(_ -> p instanceof Probe.CannotTell c && c.limited()));
+        return retried(probe, RateLimit::pauseAfter);
+    }
+
+    static Optional<Duration> pauseAfter(Probe probe) {
+        return probe instanceof Probe.CannotTell c && c.limited()
+                ? Optional.of(SHORTEST)
+                : Optional.empty();
     }
 
     TestResult test(Supplier<TestResult> test) {
@@ -47,7 +48,8 @@ record RateLimit(RunClock clock) {
                                         result instanceof TestResult.Unclear u && u.limited()));
     }
 
-    private <T> T retried(Supplier<T> read, Function<T, Optional<Duration>> limited) {
+    /// @param limited returns the time to wait after a result; empty if no limit has refused it
+    <T> T retried(Supplier<T> read, Function<T, Optional<Duration>> limited) {
         Duration end = clock.elapsed().plus(LONGEST);
         T result = read.get();
         Optional<Duration> wait = limited.apply(result);

@@ -1,6 +1,5 @@
 package dev.reseat.reload.execute;
 
-import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadPlan;
@@ -26,10 +25,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /// Carries out a run. For each step it does the following:
 ///
-/// 1. Check the preconditions, then read and probe the mounts.
+/// 1. Check the preconditions, and read and probe the mounts ([StepChecks]).
 /// 2. Write the intent to disk.
 /// 3. Send the request once.
 /// 4. Watch every node until each cell is decided.
@@ -39,7 +39,6 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class RunExecution {
     private static final System.Logger LOG = System.getLogger(RunExecution.class.getName());
 
-    private static final int NOBODY = -1;
     private static final String NOT_WRITTEN =
             "The reload history can’t be written, so nothing more is sent.";
 
@@ -56,6 +55,9 @@ public final class RunExecution {
     private volatile boolean stopsUnseen;
     private volatile boolean watching = true;
     private volatile boolean seen = true;
+
+    /// The time that the checks before the current step took. It tells how far away the cluster is.
+    private volatile Duration checksTook = Duration.ZERO;
 
     RunExecution(
             Cluster cluster,
@@ -161,42 +163,22 @@ public final class RunExecution {
         if (stopAsked) {
             return stopByPerson(step);
         }
+        Duration begun = clock.elapsed();
         Optional<Stop> gate =
-                new VersionWait(cluster, plan(), clock)
-                        .closed(step, () -> !stopAsked)
-                        .or(() ->
-                                new Preconditions(cluster, new RateLimit(clock), plan())
-                                        .closed(step))
-                        .or(() -> new RunningReloads(cluster, clock).closed(step, () -> !stopAsked))
-                        .or(() -> moves().closed(step))
-                        .or(() -> changed(step))
-                        .or(() -> lateError(step));
+                new StepChecks(readings(), recorder, threads, survey, hangBudgets, step)
+                        .reasonToStop(() -> !stopAsked);
         if (gate.isPresent()) {
             return stop(gate.get());
         }
-        if (step.number() == 0) {
-            survey.probeNeighbors(plan().nodes());
-        }
+        checksTook = clock.elapsed().minus(begun);
         logs.open(step, threads);
         // Reading before a large step takes time, so check again if the user stopped the run.
         return !stopAsked || stopByPerson(step);
     }
 
-    private Optional<Stop> lateError(Step step) {
-        if (!(step instanceof Step.Reload) || !recorder.run().reports().open()) {
-            return Optional.empty();
-        }
-        new ReportWatcher(cluster, recorder, clock).readBefore(step);
-        return StopConditions.badSign(recorder.run(), step.number() - 1);
-    }
-
-    private ConnectionMoveWatcher moves() {
-        return new ConnectionMoveWatcher(cluster, recorder, new RateLimit(clock));
-    }
-
-    private Optional<Stop> changed(Step step) {
-        return new DriftCheck(cluster, recorder, clock, threads, hangBudgets)
-                .closed(step, look -> atEachNode(step, plan().askedNode(step), look));
+    /// Returns readings without any earlier answer.
+    private Readings readings() {
+        return new Readings(cluster, clock);
     }
 
     private boolean stopByPerson(Step step) {
@@ -234,15 +216,11 @@ public final class RunExecution {
         List<Runnable> tasks = new ArrayList<>();
         AtomicReference<Duration> answered = new AtomicReference<>(clock.elapsed());
         tasks.add(() -> reload(step, answered));
-        NodeTask follow =
-                (watcher, node) -> {
-                    try {
-                        watcher.follow(() -> watching, answered::get, () -> logs.reads(node));
-                    } finally {
-                        logs.close(node);
-                    }
-                };
-        tasks.addAll(atEachNode(step, NOBODY, follow));
+        for (int node : step.nodes()) {
+            if (plan().nodes().get(node).unseen() == null) {
+                tasks.add(() -> watch(step, node, answered::get));
+            }
+        }
         recorder.perform(threads, tasks);
         if (watching) {
             probeStandbys(step);
@@ -253,7 +231,7 @@ public final class RunExecution {
                 && !plan().goesThroughProbedStandby(step)
                 && plan().nodes().stream()
                         .noneMatch(n -> n.asked().equals(step.asked()) && n.unseen() == null)) {
-            new NodeWatcher(cluster, recorder, clock, threads, step, asked).probeBlindly();
+            watcher(step, asked).probeBlindly();
         }
         if (step instanceof Step.ChangeCatalog
                 && plan().choice().target() instanceof ReloadTarget.CatalogEntry entry
@@ -264,7 +242,7 @@ public final class RunExecution {
         if (plan().choice().target() instanceof ReloadTarget.Connections) {
             // It reloads no mount, so one that is down is no result of this run.
             if (step instanceof Step.MoveConnection move) {
-                moves().after(move, readback());
+                new ConnectionMoveWatcher(readings(), recorder).after(move, readback());
             }
             return;
         }
@@ -287,6 +265,21 @@ public final class RunExecution {
         if (!recorder.recorded()) {
             stop(Stop.Code.NOT_RECORDED, NOT_WRITTEN);
         }
+    }
+
+    private void watch(Step step, int node, Supplier<Duration> answered) {
+        try {
+            NodeWatcher watcher = watcher(step, node);
+            // A reading that is still out when the answer arrives would delay the result.
+            watcher.awaitAnswer(checksTook.multipliedBy(2));
+            watcher.follow(() -> watching, answered, () -> logs.reads(node));
+        } finally {
+            logs.close(node);
+        }
+    }
+
+    private NodeWatcher watcher(Step step, int node) {
+        return new NodeWatcher(readings(), recorder, threads, step, node);
     }
 
     /// Reads what the catalog has now. The server can have stored another version than the request names, if the program reports
@@ -324,7 +317,7 @@ public final class RunExecution {
             Answer told = secrets.redact(cluster.send(step.asked(), secrets.fill(step.wire())));
             Duration took = clock.elapsed().minus(sent);
             answer = new RefusalCheck(cluster, recorder.run()).checked(step, told, took);
-            answer = new RunningReloads(cluster, clock).ended(step, answer, () -> watching);
+            answer = new RunningReloads(readings()).ended(step, answer, () -> watching);
         } finally {
             Answer end = answer;
             answered.set(clock.elapsed());
@@ -341,9 +334,7 @@ public final class RunExecution {
         recorder.perform(
                 threads,
                 plan().probedStandbys().stream()
-                        .<Runnable>map(node ->
-                                new NodeWatcher(cluster, recorder, clock, threads, step, node)
-                                        ::probeStandby)
+                        .<Runnable>map(node -> watcher(step, node)::probeStandby)
                         .toList());
     }
 
@@ -366,26 +357,7 @@ public final class RunExecution {
         }
     }
 
-    /// @param always a node that is read even if its answer can't count: the asked one, to detect changes by others
-    private List<Runnable> atEachNode(Step step, int always, NodeTask task) {
-        List<Runnable> tasks = new ArrayList<>();
-        List<PlannedNode> nodes = recorder.run().plan().nodes();
-        for (int node : step.nodes()) {
-            int at = node;
-            if (nodes.get(node).unseen() == null || node == always) {
-                tasks.add(() ->
-                        task.run(new NodeWatcher(cluster, recorder, clock, threads, step, at), at));
-            }
-        }
-        return tasks;
-    }
-
     private ReloadPlan plan() {
         return recorder.run().plan();
-    }
-
-    /// Work at one node, on its own thread.
-    interface NodeTask {
-        void run(NodeWatcher watcher, int node);
     }
 }

@@ -2,7 +2,6 @@ package dev.reseat.reload.execute;
 
 import dev.reseat.reload.Step;
 import dev.reseat.reload.Stop;
-import dev.reseat.vault.Cluster;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.RunningReload;
 import java.time.Duration;
@@ -11,16 +10,24 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /// Asks a node which reloads it is working on. Without the right to that, nothing changes.
-record RunningReloads(Cluster cluster, RunClock clock) {
+record RunningReloads(Readings readings) {
     /// Servers end a request after 90 seconds.
     private static final Duration LONGEST = Duration.ofSeconds(100);
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
+    static List<Question<?>> questions(Step step) {
+        return isDisturbed(step) ? List.of(new Question.OfRunningReloads(step.asked())) : List.of();
+    }
+
+    private static boolean isDisturbed(Step step) {
+        return !(step instanceof Step.StepDown || step instanceof Step.ChangeCatalog);
+    }
+
     /// Returns why a step must not be sent now: two reloads of a plugin disturb each other (Vault 2.0), and the other
     /// one would start a version that is set meanwhile. Waits for it if the run has already begun.
-    Optional<Stop> closed(Step step, BooleanSupplier watching) {
-        if (step instanceof Step.StepDown || step instanceof Step.ChangeCatalog) {
+    Optional<Stop> reasonToStop(Step step, BooleanSupplier watching) {
+        if (!isDisturbed(step)) {
             return Optional.empty();
         }
         List<RunningReload> others =
@@ -53,6 +60,7 @@ record RunningReloads(Cluster cluster, RunClock clock) {
     private record Awaited(List<RunningReload> others, Duration took) {}
 
     private Awaited awaitEnd(Step step, BooleanSupplier watching) {
+        RunClock clock = readings.clock();
         Duration begun = clock.elapsed();
         List<RunningReload> running = running(step);
         while (!running.isEmpty()
@@ -65,6 +73,6 @@ record RunningReloads(Cluster cluster, RunClock clock) {
     }
 
     private List<RunningReload> running(Step step) {
-        return cluster.readRunningReloads(step.asked()).known().orElse(List.of());
+        return readings.part(new Question.OfRunningReloads(step.asked())).known().orElse(List.of());
     }
 }

@@ -1,15 +1,18 @@
 package dev.reseat.reload.execute;
 
 import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.state.ReloadRun;
-import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.wave.Lanes;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,19 +24,38 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Reads which version each external mount of a run starts next. The active node decides that for all nodes.
-record SettingsReader(Cluster cluster, ReloadRun run, RunClock clock, Executor threads) {
+record SettingsReader(Readings readings, ReloadRun run, Executor threads) {
     /// @param complete false if the active node gave no answer about some mount
     record Settings(List<ReloadEvent.Setting> read, boolean complete) {}
+
+    /// Returns what [#read] asks if the node that the run knows as active still is.
+    List<Question<?>> questions() {
+        List<Integer> mounts = mounts();
+        List<Question<?>> questions = new ArrayList<>();
+        pinQuestion(mounts).ifPresent(questions::add);
+        for (PlannedNode node : run.nodes()) {
+            if (node.role() == NodeRole.ACTIVE) {
+                mounts.forEach(m ->
+                        questions.add(
+                                new Question.OfMount(
+                                        node.asked(), run.plan().mounts().get(m).path())));
+            }
+        }
+        return questions;
+    }
+
+    private List<Integer> mounts() {
+        ReloadPlan plan = run.plan();
+        return plan.allMounts().stream()
+                .filter(m -> plan.mounts().get(m).external() || plan.choice().changesVersions())
+                .toList();
+    }
 
     Settings read(List<Node> nodes) {
         ReloadPlan plan = run.plan();
         Optional<Node> active =
                 nodes.stream().filter(n -> n.active() && n.failure().isEmpty()).findFirst();
-        List<Integer> mounts =
-                plan.allMounts().stream()
-                        .filter(m ->
-                                plan.mounts().get(m).external() || plan.choice().changesVersions())
-                        .toList();
+        List<Integer> mounts = mounts();
         Optional<NodeAddress> source = active.map(Node::asked).or(() -> standby(nodes));
         if (source.isEmpty() || mounts.isEmpty()) {
             return new Settings(List.of(), mounts.isEmpty() || nodes.isEmpty());
@@ -50,8 +72,7 @@ record SettingsReader(Cluster cluster, ReloadRun run, RunClock clock, Executor t
                     if (gone.get() || (pinned && pins.isEmpty())) {
                         return;
                     }
-                    switch (new RateLimit(clock)
-                            .mount(() -> cluster.readMount(asked, mount.path()))) {
+                    switch (readings.mount(new Question.OfMount(asked, mount.path())).answer()) {
                         case MountReading.Own own when !mount.isNot(own) -> {
                             Map<MountPath, String> pinOf = pins.orElse(Map.of());
                             String version =
@@ -66,7 +87,7 @@ record SettingsReader(Cluster cluster, ReloadRun run, RunClock clock, Executor t
                         default -> {}
                     }
                 };
-        new ParallelProbes(threads).each(mounts, readOne);
+        new Lanes(threads).each(mounts, readOne);
         return new Settings(List.copyOf(found.values()), !gone.get());
     }
 
@@ -95,7 +116,8 @@ record SettingsReader(Cluster cluster, ReloadRun run, RunClock clock, Executor t
         return run.nodes().stream()
                 .filter(n -> n.unseen() == null && !n.asked().equals(asked))
                 .flatMap(n ->
-                        cluster.readMount(n.asked(), planned.path()) instanceof MountReading.Own own
+                        readings.cluster().readMount(n.asked(), planned.path())
+                                        instanceof MountReading.Own own
                                 ? Stream.of(own.running())
                                 : Stream.empty())
                 .filter(build -> !build.version().isEmpty() && !build.version().equals(version))
@@ -105,13 +127,17 @@ record SettingsReader(Cluster cluster, ReloadRun run, RunClock clock, Executor t
 
     /// Returns the pinned versions. Empty if they can't be read.
     private Optional<Map<MountPath, String>> pins(List<Integer> mounts) {
+        return pinQuestion(mounts).map(q -> readings.part(q).known()).orElse(Optional.of(Map.of()));
+    }
+
+    private Optional<Question.OfPins> pinQuestion(List<Integer> mounts) {
         Map<MountPath, String> plugins = new HashMap<>();
         mounts.stream()
                 .map(run.plan().mounts()::get)
                 .filter(m -> !m.overridesPin())
                 .forEach(m -> plugins.put(m.path(), m.plugin()));
         return run.plan().traits().pins() && !plugins.isEmpty()
-                ? new RateLimit(clock).part(() -> cluster.readPins(plugins)).known()
-                : Optional.of(Map.of());
+                ? Optional.of(new Question.OfPins(plugins))
+                : Optional.empty();
     }
 }

@@ -6,16 +6,19 @@ import dev.reseat.reload.Step;
 import dev.reseat.reload.Stop;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.wave.Lanes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /// Holds a reload back until its standbys have the versions that the plan has set. They would start the old version before.
 /// A standby whose turn follows the active node's also needs what the plugin has migrated there, because it can't write itself.
-record VersionWait(Cluster cluster, ReloadPlan plan, RunClock clock) {
+record VersionWait(Cluster cluster, ReloadPlan plan, RunClock clock, Executor threads) {
     /// Returns why the step must not be sent. A node that gives no answer is left to the other checks.
-    Optional<Stop> closed(Step step, BooleanSupplier wanted) {
+    Optional<Stop> reasonToStop(Step step, BooleanSupplier wanted) {
         Optional<Step> set =
                 plan.steps().subList(0, step.number()).reversed().stream()
                         .filter(this::writes)
@@ -40,28 +43,32 @@ record VersionWait(Cluster cluster, ReloadPlan plan, RunClock clock) {
         }
         // A node without an index gets its time only once.
         Duration since = justSet ? begun : begun.minus(WaitTimes.FOR_STANDBYS);
-        for (PlannedNode standby : standbys) {
-            RaftWait wait =
-                    new RaftWait(
-                            cluster,
-                            clock,
-                            set.get().asked(),
-                            standby.asked(),
-                            since,
-                            Duration.ZERO);
-            wait.look();
-            while (!wait.begun() && wanted.getAsBoolean() && hasTimeLeft(wait, begun)) {
-                wait.pause(Duration.ofMillis(250));
-            }
-            if (wait.behind() && wanted.getAsBoolean()) {
-                return Optional.of(
-                        new Stop(
-                                Stop.Code.CHECK_FAILED,
-                                "Not sent, because %s lags behind the active node, and may not know the new version. Try again when it has caught up."
-                                        .formatted(standby.name())));
-            }
-        }
-        return Optional.empty();
+        Function<PlannedNode, Optional<Stop>> await =
+                standby -> {
+                    RaftWait wait =
+                            new RaftWait(
+                                    cluster,
+                                    clock,
+                                    set.get().asked(),
+                                    standby.asked(),
+                                    since,
+                                    Duration.ZERO);
+                    wait.look();
+                    while (!wait.begun() && wanted.getAsBoolean() && hasTimeLeft(wait, begun)) {
+                        wait.pause(Duration.ofMillis(250));
+                    }
+                    return wait.behind() && wanted.getAsBoolean()
+                            ? lags(standby)
+                            : Optional.empty();
+                };
+        return new Lanes(threads)
+                .map(standbys, await).stream().flatMap(Optional::stream).findFirst();
+    }
+
+    private static Optional<Stop> lags(PlannedNode standby) {
+        return Stop.checkFailed(
+                "Not sent, because %s lags behind the active node, and may not know the new version. Try again when it has caught up."
+                        .formatted(standby.name()));
     }
 
     private boolean writes(Step earlier) {

@@ -15,9 +15,8 @@ import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginProgram;
-import java.util.ArrayList;
+import dev.reseat.wave.Lanes;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /// Reads a plugin's catalog row at a node, which changes nothing there. OpenBao from 2.7 answers with an error where the program
@@ -31,17 +30,16 @@ public final class ProgramRow {
     /// @return a trial for each answer; nothing for a build whose row the token may not read
     public static RehearsalResult ofAll(
             Cluster cluster, ReloadPlan plan, List<PluginChange> builds, Executor threads) {
-        List<CompletableFuture<List<Trial>>> asked = new ArrayList<>();
-        for (PluginChange change : builds) {
-            for (PlannedNode node : plan.nodes()) {
-                if (node.unseen() == null) {
-                    asked.add(
-                            CompletableFuture.supplyAsync(
-                                    () -> trial(cluster, change, node), threads));
-                }
-            }
-        }
-        return new RehearsalResult(asked.stream().flatMap(a -> a.join().stream()).toList(), "");
+        record Asked(PluginChange change, PlannedNode node) {}
+        List<Asked> asked =
+                builds.stream()
+                        .flatMap(change -> plan.nodes().stream().map(n -> new Asked(change, n)))
+                        .filter(a -> a.node().unseen() == null)
+                        .toList();
+        List<List<Trial>> trials =
+                new Lanes(threads)
+                        .map(asked, Asked::node, a -> trial(cluster, a.change(), a.node()));
+        return new RehearsalResult(trials.stream().flatMap(List::stream).toList(), "");
     }
 
     private static List<Trial> trial(Cluster cluster, PluginChange change, PlannedNode node) {

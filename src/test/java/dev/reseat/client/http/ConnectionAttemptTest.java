@@ -62,7 +62,9 @@ class ConnectionAttemptTest {
 
     @Test
     void anotherProgramAnswersButIsNoVault() {
-        server.enqueue(new MockResponse.Builder().code(404).body("Not here").build());
+        for (int i = 0; i < 3; i++) {
+            server.enqueue(new MockResponse.Builder().code(404).body("Not here").build());
+        }
 
         assertEquals(
                 List.of(

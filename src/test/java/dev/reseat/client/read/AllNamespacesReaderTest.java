@@ -9,6 +9,7 @@ import dev.reseat.vault.Cluster;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.snapshot.AllNamespaces;
+import dev.reseat.wave.Lanes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -82,15 +83,15 @@ class AllNamespacesReaderTest {
     }
 
     @Test
-    void neverMoreThanFourNamespacesAreAskedAtOnce() {
+    void aNodeIsAskedAboutNoMoreNamespacesAtOnceThanItHasLanes() {
         server.children(
                 "", IntStream.range(0, 60).mapToObj(i -> "n" + i + "/").toArray(String[]::new));
 
-        server.holdUntil(7, 200);
+        server.holdUntil(Lanes.PER_NODE + 3, 200);
 
         assertEquals(61, all(server.cluster()).asked());
 
-        assertTrue(server.most() <= 4, () -> server.most() + " at once");
+        assertTrue(server.most() <= Lanes.PER_NODE, () -> server.most() + " at once");
     }
 
     private static AllNamespaces all(Cluster cluster) {

@@ -39,6 +39,7 @@ import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.wave.Lanes;
 import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -383,7 +384,9 @@ class SilenceTest {
         int waited = many.silentProbes();
 
         assertTrue(run(many, next(many, run, NextStep.Kind.GO_BACK)).finished());
-        assertTrue(many.silentProbes() - waited < 30, () -> "" + (many.silentProbes() - waited));
+        assertTrue(
+                many.silentProbes() - waited <= 2 * Lanes.PER_NODE,
+                () -> "" + (many.silentProbes() - waited));
     }
 
     @Test
