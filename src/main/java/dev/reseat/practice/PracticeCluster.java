@@ -1,5 +1,6 @@
 package dev.reseat.practice;
 
+import dev.reseat.practice.http.Handler;
 import dev.reseat.practice.http.Loopback;
 import dev.reseat.practice.routes.RequestFilter;
 import dev.reseat.practice.state.ClusterState;
@@ -17,6 +18,7 @@ import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 
 /// Five servers on 127.0.0.1 that answer like Vault or OpenBao. They start within a fraction of a second.
 ///
@@ -68,7 +70,7 @@ public final class PracticeCluster implements AutoCloseable {
                         node.loseFiles(planned::contains);
                     }
                 });
-        cluster.serve();
+        cluster.serve(UnaryOperator.identity());
         return cluster;
     }
 
@@ -98,15 +100,24 @@ public final class PracticeCluster implements AutoCloseable {
     }
 
     static PracticeCluster start(SimulatedServer simulated, BadDay badDay, Inventory inventory) {
+        return start(simulated, badDay, inventory, UnaryOperator.identity());
+    }
+
+    /// @param network wraps the handler of each node
+    static PracticeCluster start(
+            SimulatedServer simulated,
+            BadDay badDay,
+            Inventory inventory,
+            UnaryOperator<Handler> network) {
         var cluster = new PracticeCluster(simulated, inventory);
         badDay.applyTo(cluster.state);
-        cluster.serve();
+        cluster.serve(network);
         return cluster;
     }
 
-    private void serve() {
+    private void serve(UnaryOperator<Handler> network) {
         for (int i = 0; i < servers.size(); i++) {
-            servers.get(i).serve(new RequestFilter(state.nodes().get(i)));
+            servers.get(i).serve(network.apply(new RequestFilter(state.nodes().get(i))));
         }
     }
 
