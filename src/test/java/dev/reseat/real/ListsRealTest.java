@@ -85,8 +85,9 @@ class ListsRealTest {
 
             assertEquals(
                     mounts(cli.secretsList(), MountPath::secret),
-                    Operator.known(snapshot.secrets()));
-            assertEquals(mounts(cli.authList(), MountPath::auth), Operator.known(snapshot.auths()));
+                    withoutSettings(snapshot.secrets()));
+            assertEquals(
+                    mounts(cli.authList(), MountPath::auth), withoutSettings(snapshot.auths()));
         }
     }
 
@@ -161,7 +162,7 @@ class ListsRealTest {
 
             assertEquals(
                     mounts(cluster.cli(cluster.active()).secretsList(), MountPath::secret),
-                    Operator.known(snapshot.secrets()));
+                    withoutSettings(snapshot.secrets()));
             Part.Unreadable<?> catalog =
                     assertInstanceOf(Part.Unreadable.class, snapshot.catalog());
             assertEquals("the token lacks read on sys/plugins/catalog", catalog.why().brief());
@@ -216,6 +217,11 @@ class ListsRealTest {
             String sha256 = LabPlugins.engine("v1.1.0").sha256();
             assertEquals(new PluginBuild("v1.1.0", sha256), ahead.running());
         }
+    }
+
+    /// `DetailedListsRealTest` compares the settings.
+    private static List<Mount> withoutSettings(Part<List<Mount>> table) {
+        return Operator.known(table).stream().map(m -> m.with(null)).toList();
     }
 
     /// Removes the sha256, because the CLI doesn't print it for catalog rows.

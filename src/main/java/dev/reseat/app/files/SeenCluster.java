@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Mounts and catalog of a cluster, as a file stores them. Has no descriptions and no error texts, in which people and servers may
+/// Mounts and catalog of a cluster, as a file stores them. Has no descriptions, no settings and no error texts, in which people and servers may
 /// have put a secret. A list is null if it wasn't read completely.
 ///
 /// @param at when all this was last known to be so
@@ -32,13 +32,50 @@ import org.jspecify.annotations.Nullable;
 record SeenCluster(
         int format,
         Instant at,
-        @Nullable List<Mount> auths,
-        @Nullable List<Mount> secrets,
+        @Nullable List<StoredMount> auths,
+        @Nullable List<StoredMount> secrets,
         @Nullable List<Plugin> plugins,
         @Nullable List<Catalog.Pin> pins,
         @Nullable String pinsUnread,
         @Nullable List<Troubled> troubled) {
     static final int FORMAT = 1;
+
+    /// The stored fields of a [Mount].
+    ///
+    /// @param description always empty; earlier releases expect the field
+    record StoredMount(
+            MountPath path,
+            String plugin,
+            String accessor,
+            String description,
+            String configuredVersion,
+            @Nullable PluginBuild running,
+            String deprecation,
+            boolean overridesPin) {
+        static StoredMount of(Mount m) {
+            return new StoredMount(
+                    m.path(),
+                    m.plugin(),
+                    m.accessor(),
+                    "",
+                    m.configuredVersion(),
+                    m.running(),
+                    m.deprecation(),
+                    m.overridesPin());
+        }
+
+        Mount mount() {
+            return new Mount(
+                    path,
+                    plugin,
+                    accessor,
+                    description,
+                    configuredVersion,
+                    running,
+                    deprecation,
+                    overridesPin);
+        }
+    }
 
     /// The stored fields of a [Row].
     record Troubled(
@@ -70,21 +107,12 @@ record SeenCluster(
         return part instanceof Part.Known<T> known ? known.value() : null;
     }
 
-    private static @Nullable List<Mount> plain(@Nullable List<Mount> mounts) {
-        return mounts == null
-                ? null
-                : mounts.stream()
-                        .map(m ->
-                                new Mount(
-                                        m.path(),
-                                        m.plugin(),
-                                        m.accessor(),
-                                        "",
-                                        m.configuredVersion(),
-                                        m.running(),
-                                        m.deprecation(),
-                                        m.overridesPin()))
-                        .toList();
+    private static @Nullable List<StoredMount> plain(@Nullable List<Mount> mounts) {
+        return mounts == null ? null : mounts.stream().map(StoredMount::of).toList();
+    }
+
+    private Part<List<Mount>> mounts(@Nullable List<StoredMount> stored) {
+        return part(stored == null ? null : stored.stream().map(StoredMount::mount).toList());
     }
 
     private static List<Troubled> troubled(ClusterSnapshot now) {
@@ -136,8 +164,8 @@ record SeenCluster(
                 ClusterSnapshot.awaited(now.traits(), now.clusterName(), now.namespace(), at);
         // The present nodes only give names to those in `troubled`.
         return then.withNodes(now.nodes())
-                .withAuths(part(auths))
-                .withSecrets(part(secrets))
+                .withAuths(mounts(auths))
+                .withSecrets(mounts(secrets))
                 .withCatalog(part(catalog()))
                 .withExternal(part(externalMounts()));
     }

@@ -3,11 +3,15 @@ package dev.reseat.client.read;
 import dev.reseat.client.http.ServerJson;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.MountSettings;
 import dev.reseat.vault.plugins.PluginBuild;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -89,6 +93,25 @@ public final class MountTableParser {
                                 mount.path("running_sha256").asString(""))
                         : null,
                 mount.path("deprecation_status").asString(""),
-                mount.path("config").path("override_pinned_version").asBoolean(false));
+                mount.path("config").path("override_pinned_version").asBoolean(false),
+                mount.path("config").isObject() ? settings(mount) : null);
+    }
+
+    private static MountSettings settings(JsonNode mount) {
+        JsonNode config = mount.path("config");
+        SortedMap<String, String> options = new TreeMap<>();
+        mount.path("options")
+                .properties()
+                .forEach(o -> options.put(o.getKey(), o.getValue().asString("")));
+        return new MountSettings(
+                Duration.ofSeconds(config.path("default_lease_ttl").asLong(0)),
+                Duration.ofSeconds(config.path("max_lease_ttl").asLong(0)),
+                config.path("force_no_cache").asBoolean(false),
+                config.path("token_type").asString(""),
+                mount.path("local").asBoolean(false),
+                mount.path("seal_wrap").asBoolean(false),
+                mount.path("external_entropy_access").asBoolean(false),
+                options,
+                mount.path("uuid").asString(""));
     }
 }

@@ -1,6 +1,9 @@
 package dev.reseat.vault.plugins;
 
+import java.util.Collections;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// One mount as the mount table shows it.
@@ -12,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param running what the answering node reports as running; null if the server doesn't report it (Vault before 1.12)
 /// @param deprecation status of a builtin; empty if the server gives none
 /// @param overridesPin true if its own version wins over a pin (Vault Enterprise)
+/// @param settings null if the answer or the file had none
 public record Mount(
         MountPath path,
         String plugin,
@@ -20,7 +24,8 @@ public record Mount(
         String configuredVersion,
         @Nullable PluginBuild running,
         String deprecation,
-        boolean overridesPin) {
+        boolean overridesPin,
+        @Nullable MountSettings settings) {
     /// The setting with which OpenBao from 2.7 starts the highest version in the catalog.
     public static final String LATEST = "latest";
 
@@ -29,6 +34,8 @@ public record Mount(
 
     /// Types of secrets engines for which servers never look into the catalog.
     static final Set<String> OWN_ENGINES = Set.of("kv", "generic", "database");
+
+    private static final Set<String> KV_ENGINES = Set.of("kv", "generic");
 
     private static final Set<String> SINGLETONS =
             Set.of("system", "token", "cubbyhole", "identity", "agent_registry");
@@ -43,6 +50,56 @@ public record Mount(
             @Nullable PluginBuild running,
             String deprecation) {
         this(path, plugin, accessor, description, configuredVersion, running, deprecation, false);
+    }
+
+    /// Creates a mount whose settings are unknown.
+    public Mount(
+            MountPath path,
+            String plugin,
+            String accessor,
+            String description,
+            String configuredVersion,
+            @Nullable PluginBuild running,
+            String deprecation,
+            boolean overridesPin) {
+        this(
+                path,
+                plugin,
+                accessor,
+                description,
+                configuredVersion,
+                running,
+                deprecation,
+                overridesPin,
+                null);
+    }
+
+    /// Returns a copy with other settings.
+    public Mount with(@Nullable MountSettings other) {
+        return new Mount(
+                path,
+                plugin,
+                accessor,
+                description,
+                configuredVersion,
+                running,
+                deprecation,
+                overridesPin,
+                other);
+    }
+
+    /// Returns its options. A kv engine without the option `version` has version 1, so that is added.
+    public SortedMap<String, String> options() {
+        if (settings == null) {
+            return Collections.emptySortedMap();
+        }
+        boolean kv = !path.isAuth() && KV_ENGINES.contains(plugin);
+        if (!kv || settings.options().containsKey("version")) {
+            return settings.options();
+        }
+        SortedMap<String, String> options = new TreeMap<>(settings.options());
+        options.put("version", "1");
+        return options;
     }
 
     /// Returns true if the server never reloads it: `sys/`, `identity/`, `cubbyhole/`, `auth/token/` and their counterparts
@@ -74,7 +131,15 @@ public record Mount(
     /// Returns the mount as it would be with another configured version.
     public Mount setTo(String version) {
         return new Mount(
-                path, plugin, accessor, description, version, running, deprecation, overridesPin);
+                path,
+                plugin,
+                accessor,
+                description,
+                version,
+                running,
+                deprecation,
+                overridesPin,
+                settings);
     }
 
     /// Returns true if it runs a builtin plugin. False if unknown.

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.SampleCluster;
+import dev.reseat.fakes.SampleSettings;
 import dev.reseat.fakes.TroubledCluster;
 import dev.reseat.profile.ClusterIdentity;
 import dev.reseat.vault.answer.Part;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -62,19 +64,20 @@ class SeenClustersTest {
 
     /// Administrators write anything into a description, and servers repeat requests in errors.
     @Test
-    void neitherDescriptionsNorErrorsAreStored() throws IOException {
+    void neitherDescriptionsNorOptionsNorErrorsAreStored() throws IOException {
         ClusterSnapshot full = TroubledCluster.snapshot();
         List<Mount> described =
                 full.auths().known().orElseThrow().stream()
                         .map(m ->
                                 new Mount(
-                                        m.path(),
-                                        m.plugin(),
-                                        m.accessor(),
-                                        "password: hunter2",
-                                        m.configuredVersion(),
-                                        m.running(),
-                                        m.deprecation()))
+                                                m.path(),
+                                                m.plugin(),
+                                                m.accessor(),
+                                                "password: hunter2",
+                                                m.configuredVersion(),
+                                                m.running(),
+                                                m.deprecation())
+                                        .with(SampleSettings.tuned(Map.of("password", "hunter2"))))
                         .toList();
         open().keep(CLUSTER, full.withAuths(new Part.Known<>(described, SampleCluster.READ)));
         String stored = Files.readString(files().getFirst());

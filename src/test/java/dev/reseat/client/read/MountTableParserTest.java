@@ -12,7 +12,10 @@ import dev.reseat.vault.plugins.MountPath;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -37,6 +40,24 @@ class MountTableParserTest {
             assertEquals(
                     List.of("a/", "b/"), paths(MountTableParser.of(in(json), MountPath::secret)));
         }
+    }
+
+    @Test
+    void settingsOfAnUnexpectedTypeHideNoMount() {
+        String json =
+                """
+                {"data":{"a/":{"type":"kv","local":[],"options":{"version":2,"deep":{"x":1}},
+                 "config":{"default_lease_ttl":"soon","max_lease_ttl":60}},"b/":{"type":"kv"}}}\
+                """;
+
+        List<Mount> mounts = MountTableParser.of(in(json), MountPath::secret);
+
+        assertEquals(Map.of("version", "2", "deep", ""), mounts.getFirst().options());
+        assertEquals(
+                Duration.ofMinutes(1),
+                Objects.requireNonNull(mounts.getFirst().settings()).maxTtl());
+        assertEquals(
+                Map.of(), mounts.getLast().options(), "without settings, its version is unknown");
     }
 
     @Test

@@ -6,12 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
+import dev.reseat.fakes.SampleCluster;
+import dev.reseat.fakes.SampleSettings;
+import dev.reseat.reload.ReloadPlan;
 import dev.reseat.ui.window.fixtures.Headless;
 import dev.reseat.ui.window.fixtures.LedgerSample;
 import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /// The lines below the rows *Version* and *Pace* of a plan.
@@ -46,6 +51,24 @@ class PlanHintsTest {
                     LedgerSample.texts(window, "#reload-pace-note"));
             window.press("#reload-version-newer");
             assertEquals(List.of(), LedgerSample.texts(window, "#reload-pace-note"));
+        });
+    }
+
+    @Test
+    void aChangedSettingOutdatesNoPlan() {
+        ClusterSnapshot before = SampleCluster.reachable();
+        ClusterSnapshot tuned =
+                before.withAuths(
+                        before.auths()
+                                .map(all ->
+                                        all.stream()
+                                                .map(m -> m.with(SampleSettings.tuned(Map.of())))
+                                                .toList()));
+        Toolkit.run(() -> {
+            SampleWindow window = SampleWindow.staging(before).choose(SampleWindow.THREE);
+            ReloadPlan reviewed = window.plan();
+
+            assertTrue(window.show(tuned).plan().doesTheSameAs(reviewed));
         });
     }
 }
