@@ -85,7 +85,7 @@ public final class DatabaseCache {
     private Optional<Engine> fresh(Mount mount) {
         Instant now = clock.instant();
         return Optional.ofNullable(engines.get(mount.path()))
-                .filter(e -> e.mount().equals(mount) && e.lasting())
+                .filter(e -> e.mount().with(null).equals(mount.with(null)) && e.lasting())
                 .filter(e -> !now.isBefore(e.readAt()) && now.isBefore(e.readAt().plus(LONGEST)));
     }
 
