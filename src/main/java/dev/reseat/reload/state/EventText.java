@@ -153,7 +153,7 @@ public final class EventText {
     }
 
     private static String surveyed(ReloadEvent.Surveyed e, ReloadPlan plan) {
-        String looked = Plurals.of(e.looked(), "other mount") + " checked";
+        String looked = Plurals.of(e.looked(), "probe") + " of other mounts";
         String found =
                 e.looked() == 0
                         ? ""

@@ -146,7 +146,7 @@ class StepDownTest {
         assertEquals(Verdict.Word.ACCEPTED, SimulatedRun.word(run));
         assertEquals("bao-1 is active now.", run.verdict().orElseThrow().sentence());
         assertEquals(
-                "2 other mounts checked: none is down. bao-1: too many requests",
+                "2 probes of other mounts: none is down. bao-1: too many requests",
                 EventText.of(requireNonNull(run.otherMounts().now()), run));
     }
 

@@ -33,7 +33,7 @@ class EventTextTest {
                         List.of());
 
         assertEquals(
-                "1,000 other mounts checked. Down: "
+                "1,000 probes of other mounts. Down: "
                         + "docs/ on bao-1, ".repeat(4)
                         + "docs/ on bao-1 and 995 more. "
                         + "bao-2: no answer, ".repeat(4)
@@ -44,7 +44,7 @@ class EventTextTest {
     @Test
     void aSurveyWithoutAFindingSaysSo() {
         assertEquals(
-                "1 other mount checked: none is down",
+                "1 probe of other mounts: none is down",
                 EventText.of(
                         new ReloadEvent.Surveyed(
                                 1, Example.START, 1, List.of(), List.of(), List.of(), List.of()),
