@@ -172,7 +172,7 @@ public final class Plans {
                 checks);
     }
 
-    private static ClusterSnapshot snapshot(ServerTraits traits, List<Mount> mounts) {
+    public static ClusterSnapshot snapshot(ServerTraits traits, List<Mount> mounts) {
         return Example.snapshot(traits, mounts, ROWS);
     }
 }

@@ -18,6 +18,7 @@ import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.PlainSuccess;
 import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.PluginFile;
 import dev.reseat.servers.RaftCluster;
@@ -74,6 +75,21 @@ class NodeByNodeRealTest {
         assertTrue(Insides.of(cluster, "walked/").allOf("v1.1.0"));
         // Other tests count what is down when this binary is missing.
         cluster.api().delete("sys/mounts/walked").ok();
+    }
+
+    @Test
+    void theSameBinaryIsReloadedNodeByNodeButOnlyAcceptedGlobally(RaftCluster cluster) {
+        cluster.mount("plain", LabPlugins.engineWithoutSharing("v1.0.0"));
+        try (Operator operator = Operator.at(cluster)) {
+            ReloadRun each = operator.run(operator.plan(everywhere(cluster, "plain/")));
+            ReloadRun global =
+                    operator.run(operator.plan(Operator.mounts("plain/"), ReloadScope.GLOBAL));
+
+            assertEquals(Optional.of(PlainSuccess.RELOADED), PlainSuccess.of(each));
+            assertEquals(Optional.of(PlainSuccess.ACCEPTED), PlainSuccess.of(global));
+        } finally {
+            cluster.api().delete("sys/mounts/plain").ok();
+        }
     }
 
     @Test

@@ -11,7 +11,6 @@ final class CellCounts {
     private Counts all = Counts.NONE;
     private final Counts[] byNode;
     private final @Nullable Instant[] latest;
-    private int mountsDone;
 
     private CellCounts(Counts[] byNode, @Nullable Instant[] latest) {
         this.byNode = byNode;
@@ -32,7 +31,7 @@ final class CellCounts {
     CellCounts copy() {
         CellCounts copy = new CellCounts(byNode.clone(), latest.clone());
         copy.all = all;
-        copy.mountsDone = mountsDone;
+
         return copy;
     }
 
@@ -46,24 +45,12 @@ final class CellCounts {
         }
     }
 
-    void changeMount(Counts before, Counts after) {
-        mountsDone += (isDone(after) ? 1 : 0) - (isDone(before) ? 1 : 0);
-    }
-
-    private static boolean isDone(Counts c) {
-        return c.all() > 0 && c.verified() + c.unverified() == c.all();
-    }
-
     Counts all() {
         return all;
     }
 
     Counts ofNode(int node) {
         return byNode[node];
-    }
-
-    int mountsDone() {
-        return mountsDone;
     }
 
     @Nullable Instant latest(int node) {

@@ -159,11 +159,6 @@ public final class Cells {
         return row(mount).counts();
     }
 
-    /// Number of mounts that are verified or unverified at every node.
-    public int mountsDone() {
-        return totals.mountsDone();
-    }
-
     /// Time of the node's newest evidence, including evidence from before its step began. Null for none.
     public @Nullable Instant latest(int node) {
         return totals.latest(node);
@@ -190,7 +185,7 @@ public final class Cells {
                     nextTotals.change(n, old, cells[n]);
                 }
             }
-            nextTotals.changeMount(row.counts(), counts);
+
             int block = m / BLOCK;
             if (next[block] == blocks[block]) {
                 next[block] = blocks[block].clone();

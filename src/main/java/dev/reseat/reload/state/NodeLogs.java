@@ -1,17 +1,20 @@
 package dev.reseat.reload.state;
 
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.Logged;
 import dev.reseat.reload.ReloadEvent.Says;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Remark;
 import dev.reseat.text.Plurals;
+import dev.reseat.vault.snapshot.NodeRole;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Summarizes the warnings and errors that the nodes logged about a run, and the gaps in their logs. Pure.
@@ -61,11 +64,21 @@ public record NodeLogs(ReloadPlan plan, List<ReloadEvent> events) {
                 + (said.mount() < 0 ? "" : " about " + plan.mounts().get(said.mount()).path());
     }
 
-    /// Returns a sentence for each reason why logs are missing.
+    /// Returns a sentence for each reason why logs weren't read.
     public List<String> gaps() {
+        return gaps(_ -> true);
+    }
+
+    /// Returns the gaps without those of performance standbys, whose logs Reseat never reads.
+    public List<String> unexpectedGaps() {
+        return gaps(node -> node.role() != NodeRole.PERFORMANCE_STANDBY);
+    }
+
+    private List<String> gaps(Predicate<PlannedNode> counts) {
         Map<String, Set<String>> nodes = new LinkedHashMap<>();
         for (ReloadEvent event : events) {
-            if (event instanceof ReloadEvent.LogMissed e) {
+            if (event instanceof ReloadEvent.LogMissed e
+                    && counts.test(plan.nodes().get(e.node()))) {
                 nodes.computeIfAbsent(e.why(), _ -> new TreeSet<>())
                         .add(plan.nodes().get(e.node()).name());
             }

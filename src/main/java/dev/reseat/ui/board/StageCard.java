@@ -10,12 +10,11 @@ import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeFact;
 import dev.reseat.ui.text.RunCount;
 import dev.reseat.ui.text.Tone;
-import dev.reseat.ui.text.VerdictBadge;
 import dev.reseat.vault.plugins.MountPath;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The line above the board while the side panel is closed: progress and mounts that are down, then the verdict until the user closes it.
+/// The line below the board while the side panel is closed: progress and mounts that are down, then the verdict until the user closes it.
 record StageCard(BoardState board, Runnable close, Runnable openResults) {
     Card of(RunView shown) {
         BadgeText now = shown.run().verdict().isPresent() ? verdict(shown) : progress(shown);
@@ -41,8 +40,11 @@ record StageCard(BoardState board, Runnable close, Runnable openResults) {
     }
 
     private static BadgeText verdict(RunView shown) {
-        BadgeText verdict = VerdictBadge.of(shown.run());
-        String sentence = VerdictBadge.now(shown.run(), shown.damage()) + ".";
+        BadgeText verdict = shown.badge();
+        String sentence = shown.headline() + ".";
+        if (shown.reloaded() && shown.run().checkedAgain().isEmpty()) {
+            return new BadgeText("", verdict.tone(), sentence);
+        }
         // A later check may contradict the verdict, which is about the reload's end.
         return shown.run().checkedAgain().isPresent()
                 ? new BadgeText("", Tone.NEUTRAL, sentence)

@@ -77,9 +77,7 @@ record Panel(DetailsActions model, ZoneId zone, Predicate<String> open) {
         }
         NextStep step = wayBack.get();
         String key =
-                mount.next() instanceof NextStart.NoRow
-                        ? "details.successor"
-                        : "reload.next.goBack";
+                mount.next() instanceof NextStart.NoRow ? "details.successor" : "details.goBack";
         String text = Messages.text(key, String.valueOf(step.version()));
         String why = Messages.text("details.back.why");
         return Optional.of(
@@ -103,7 +101,7 @@ record Panel(DetailsActions model, ZoneId zone, Predicate<String> open) {
     }
 
     Action upgrade(MountPath mount, String version) {
-        return Action.plain(
+        return Action.link(
                 "details-upgrade",
                 Messages.text("details.successor", version),
                 () -> model.host().move(List.of(mount), version));

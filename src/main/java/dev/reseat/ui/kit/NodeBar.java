@@ -17,6 +17,7 @@ public final class NodeBar extends Pane {
             List.of(
                     CellStatus.VERIFIED,
                     CellStatus.REPORTED,
+                    CellStatus.DONE,
                     CellStatus.UNVERIFIED,
                     CellStatus.UNCONFIRMED,
                     CellStatus.FAILED,

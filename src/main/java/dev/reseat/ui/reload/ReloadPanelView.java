@@ -22,7 +22,6 @@ import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeNames;
 import dev.reseat.ui.text.Tone;
-import dev.reseat.ui.text.VerdictBadge;
 import java.util.Optional;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
@@ -136,7 +135,7 @@ public final class ReloadPanelView extends VBox {
 
     private void show(RunSituation run) {
         PanelWidgets.shorten(title, PlanSummary.run(run.run().plan()), run.names());
-        BadgeText text = run.past() || run.view().over() ? VerdictBadge.of(run.run()) : RUNNING;
+        BadgeText text = run.past() || run.view().over() ? run.view().badge() : RUNNING;
         badge.show(text.word(), text.tone());
         Visibility.show(badge, !run.view().worse());
         page.show(run);

@@ -9,9 +9,12 @@ import dev.reseat.reload.advice.RunFailures;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.PlainSuccess;
+import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.NodeFact;
 import dev.reseat.ui.text.StatusCounts;
+import dev.reseat.ui.text.VerdictBadge;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.snapshot.Assessment;
@@ -24,6 +27,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -38,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 /// @param damage all mounts that are down, in the plan or not
 /// @param unconfirmed see [NodeFact#unconfirmed]
 /// @param worse true if a later check has found trouble that the verdict doesn't know. Screens then show the check instead.
+/// @param plain the kind of a green end without proof; empty for any other state
 public record RunView(
         Progress progress,
         EventLog events,
@@ -45,7 +50,8 @@ public record RunView(
         List<CellStatus> mounts,
         Damage damage,
         List<String> unconfirmed,
-        boolean worse) {
+        boolean worse,
+        Optional<PlainSuccess> plain) {
     public RunView(Progress progress, EventLog events, PlanPlaces places) {
         this(
                 progress,
@@ -56,7 +62,23 @@ public record RunView(
                         .toList(),
                 Damage.of(progress.run()),
                 NodeFact.unconfirmed(progress.run()),
-                isWorse(progress.run()));
+                isWorse(progress.run()),
+                PlainSuccess.of(progress.run()));
+    }
+
+    /// Returns true if the run has ended as [PlainSuccess#RELOADED].
+    public boolean reloaded() {
+        return plain.equals(Optional.of(PlainSuccess.RELOADED));
+    }
+
+    /// Returns the badge of its verdict, also if it has none.
+    public BadgeText badge() {
+        return VerdictBadge.of(run(), plain);
+    }
+
+    /// Says how the mounts of an ended run are now, without a period.
+    public String headline() {
+        return VerdictBadge.now(run(), damage, plain);
     }
 
     private static boolean isWorse(ReloadRun run) {

@@ -32,7 +32,9 @@ public final class CellBadge {
             return Messages.text(
                     "board.stage.on", worst.word(), Plurals.some(run.reports().failedSenders()));
         }
-        if (cells.count(worst) == cells.all() || worst == CellStatus.UNVERIFIED) {
+        if (cells.count(worst) == cells.all()
+                || worst == CellStatus.UNVERIFIED
+                || worst == CellStatus.DONE) {
             return worst.word();
         }
         if (!worst.begun() || worst == CellStatus.RELOADING) {

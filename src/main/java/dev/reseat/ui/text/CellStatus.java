@@ -2,6 +2,7 @@ package dev.reseat.ui.text;
 
 import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.OwnAnswers;
 import dev.reseat.reload.state.ReloadRun;
 
 /// The state of a cell, mount or node in a reload, with its word and color. The board draws later constants on top.
@@ -14,6 +15,8 @@ public enum CellStatus {
     VERIFIED("board.stage.verified", Tone.SUCCESS),
     /// The node has reported success on a global reload of Vault Enterprise.
     REPORTED("reload.cell.reported", Tone.SUCCESS),
+    /// The node has answered its own request, and the mount responds. Nothing shows its restart.
+    DONE("reload.cell.done", Tone.SUCCESS),
     /// The mount responds after the reload, but nothing shows its restart.
     UNVERIFIED("reload.cell.responds", Tone.SUCCESS_OUTLINE),
     /// The server reports success, but the node hasn't shown that the reviewed build works.
@@ -51,12 +54,22 @@ public enum CellStatus {
 
     /// Returns the state of a mount at a node, both by their number in the plan.
     public static CellStatus of(ReloadRun run, int mount, int node) {
-        CellStatus status = of(run, run.cells().at(mount, node).state());
-        boolean doubt =
-                run.cells().at(mount, node).state() instanceof CellState.Unverified
-                        && run.verdict().isPresent()
-                        && !run.confirmed(new CellRef(mount, node));
-        return doubt ? UNCONFIRMED : status;
+        CellRef place = new CellRef(mount, node);
+        CellState state = run.cells().at(place).state();
+        if (!(state instanceof CellState.Unverified)) {
+            return of(run, state);
+        }
+        if (run.verdict().isPresent() && !run.confirmed(place)) {
+            return UNCONFIRMED;
+        }
+        return unverified(run, OwnAnswers.at(run, place));
+    }
+
+    /// Returns the state of cells that respond without a trace of their restart.
+    ///
+    /// @param ownAnswer true if their node has answered its own request
+    static CellStatus unverified(ReloadRun run, boolean ownAnswer) {
+        return (ownAnswer ? DONE : UNVERIFIED).in(run);
     }
 
     /// Returns this good state, unless the run goes by reports. All its nodes then have the same word.
@@ -78,7 +91,11 @@ public enum CellStatus {
     }
 
     public boolean done() {
-        return this == VERIFIED || this == REPORTED || this == UNVERIFIED || this == UNCONFIRMED;
+        return this == VERIFIED
+                || this == REPORTED
+                || this == DONE
+                || this == UNVERIFIED
+                || this == UNCONFIRMED;
     }
 
     public boolean bad() {

@@ -67,7 +67,10 @@ public final class ClusterNotices {
         return Optional.of(
                 new Notice(
                         Messages.text("notice.failed", mount, now.failed() - 1),
-                        Messages.text("notice.failed.about", newest.when(), newest.words()),
+                        Messages.text(
+                                "notice.failed.about",
+                                newest.when(),
+                                ErrorText.shortened(newest.words())),
                         Tone.DANGER));
     }
 

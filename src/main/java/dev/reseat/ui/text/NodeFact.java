@@ -76,8 +76,15 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
             String word = Messages.text("run.wereDown", counts.count(DOWN));
             return new NodeFact(number, name, word, Tone.NEUTRAL, counts);
         }
-        String word = worst == RELOADING ? worst.word() : counts.words();
-        return new NodeFact(number, name, word, worst.tone(), counts);
+        if (worst == RELOADING) {
+            // the bar's color says that it reloads
+            String word =
+                    counts.good() == 0
+                            ? worst.word()
+                            : Messages.text("reload.count", counts.good(), counts.all());
+            return new NodeFact(number, name, word, worst.tone(), counts);
+        }
+        return new NodeFact(number, name, counts.words(), worst.tone(), counts);
     }
 
     /// Summarizes the nodes as a later check found them, without anything that the run showed.
@@ -126,7 +133,7 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
 
     private static StatusCounts counts(
             ReloadRun run, int node, Damage damage, Map<MountPath, Integer> mounts) {
-        StatusCounts counts = StatusCounts.of(run, run.cells().countsOf(node));
+        StatusCounts counts = StatusCounts.ofNode(run, node);
         for (Damage.Place place : damage.places()) {
             if (place.node().equals(run.nodes().get(node).name())) {
                 counts.add(DOWN, 1);
@@ -145,7 +152,7 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
             case DOWN, FAILED -> 0;
             case UNKNOWN, UNCONFIRMED -> 1;
             case RELOADING -> 2;
-            case WAITING, NOT_RELOADED, UNVERIFIED, VERIFIED, REPORTED -> 3;
+            case WAITING, NOT_RELOADED, UNVERIFIED, DONE, VERIFIED, REPORTED -> 3;
         };
     }
 
@@ -166,7 +173,8 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
             case DOWN, FAILED -> Messages.text("run.withFailures");
             case WAITING, NOT_RELOADED -> Messages.text("run.unfinished");
             case UNKNOWN -> CellStatus.UNKNOWN.word();
-            case RELOADING, UNCONFIRMED, UNVERIFIED, VERIFIED, REPORTED -> word;
+            case RELOADING -> RELOADING.word();
+            case UNCONFIRMED, UNVERIFIED, DONE, VERIFIED, REPORTED -> word;
         };
     }
 

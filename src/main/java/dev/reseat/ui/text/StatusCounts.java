@@ -1,5 +1,6 @@
 package dev.reseat.ui.text;
 
+import static dev.reseat.ui.text.CellStatus.DONE;
 import static dev.reseat.ui.text.CellStatus.DOWN;
 import static dev.reseat.ui.text.CellStatus.FAILED;
 import static dev.reseat.ui.text.CellStatus.NOT_RELOADED;
@@ -13,6 +14,7 @@ import static dev.reseat.ui.text.CellStatus.WAITING;
 
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.Cells;
+import dev.reseat.reload.state.OwnAnswers;
 import dev.reseat.reload.state.ReloadRun;
 import java.util.EnumMap;
 import java.util.Map;
@@ -22,12 +24,18 @@ import java.util.stream.Stream;
 public final class StatusCounts {
     private final Map<CellStatus, Integer> counts = new EnumMap<>(CellStatus.class);
 
-    public static StatusCounts of(ReloadRun run, Cells.Counts c) {
+    /// Counts the cells of a node.
+    public static StatusCounts ofNode(ReloadRun run, int node) {
+        Cells.Counts c = run.cells().countsOf(node);
+        return of(run, c, c.unverified() > 0 && OwnAnswers.at(run, node));
+    }
+
+    private static StatusCounts of(ReloadRun run, Cells.Counts c, boolean ownAnswers) {
         return new StatusCounts()
                 .add(CellStatus.of(run, new CellState.Waiting()), c.waiting())
                 .add(CellStatus.of(run, new CellState.Reloading()), c.reloading())
                 .add(VERIFIED.in(run), c.verified())
-                .add(UNVERIFIED.in(run), c.unverified())
+                .add(CellStatus.unverified(run, ownAnswers), c.unverified())
                 .add(FAILED, c.failed())
                 .add(DOWN, c.down())
                 .add(UNKNOWN, c.unknown());
@@ -37,14 +45,14 @@ public final class StatusCounts {
     public static StatusCounts ofMount(ReloadRun run, int mount) {
         Cells.Counts c = run.cells().countsOfMount(mount);
         if (!run.touched(mount)) {
-            return of(run, new Cells.Counts(c.all(), 0, 0, 0, 0, 0, 0));
+            return of(run, new Cells.Counts(c.all(), 0, 0, 0, 0, 0, 0), false);
         }
         if (c.failed() + c.down() == 0 && CellBadge.failedByReport(run, mount)) {
             // Nothing tells which node has failed, but the mount has.
-            return of(run, c).add(FAILED, 1).add(c.unknown() > 0 ? UNKNOWN : RELOADING, -1);
+            return of(run, c, false).add(FAILED, 1).add(c.unknown() > 0 ? UNKNOWN : RELOADING, -1);
         }
-        if (c.unverified() == 0 || run.verdict().isEmpty()) {
-            return of(run, c);
+        if (c.unverified() == 0) {
+            return of(run, c, false);
         }
         StatusCounts counts = new StatusCounts();
         for (int node = 0; node < c.all(); node++) {
@@ -56,9 +64,7 @@ public final class StatusCounts {
     /// Counts everything that is done as unconfirmed.
     public StatusCounts unconfirmed() {
         counts.put(UNCONFIRMED, good());
-        counts.remove(VERIFIED);
-        counts.remove(REPORTED);
-        counts.remove(UNVERIFIED);
+        Stream.of(VERIFIED, REPORTED, DONE, UNVERIFIED).forEach(counts::remove);
         return this;
     }
 
@@ -76,7 +82,11 @@ public final class StatusCounts {
     }
 
     int good() {
-        return count(VERIFIED) + count(REPORTED) + count(UNVERIFIED) + count(UNCONFIRMED);
+        return count(VERIFIED)
+                + count(REPORTED)
+                + count(DONE)
+                + count(UNVERIFIED)
+                + count(UNCONFIRMED);
     }
 
     /// Returns the summary state. Failures take precedence, and nothing counts as done until everything is.
@@ -90,6 +100,7 @@ public final class StatusCounts {
                         NOT_RELOADED,
                         UNCONFIRMED,
                         UNVERIFIED,
+                        DONE,
                         REPORTED)
                 .filter(s -> count(s) > 0)
                 .findFirst()

@@ -5,7 +5,10 @@ import dev.reseat.reload.Verdict;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.PlainSuccess;
+import dev.reseat.text.Plurals;
 import java.util.Arrays;
+import java.util.Optional;
 
 /// Colors of the nine verdicts. No other class decides them.
 public final class VerdictBadge {
@@ -21,8 +24,19 @@ public final class VerdictBadge {
     }
 
     /// Returns the badge of a run, also if it has no verdict.
-    public static BadgeText of(ReloadRun run) {
+    public static BadgeText of(ReloadRun run, Optional<PlainSuccess> plain) {
+        if (plain.equals(Optional.of(PlainSuccess.RELOADED))) {
+            return new BadgeText(
+                    CellStatus.DONE.word(), CellStatus.DONE.tone(), reloaded(run) + ".");
+        }
         return run.verdict().map(VerdictBadge::of).orElseGet(VerdictBadge::none);
+    }
+
+    private static String reloaded(ReloadRun run) {
+        return Messages.text(
+                "run.reloaded",
+                Plurals.of(run.plan().mounts().size(), "mount"),
+                Plurals.of(run.nodes().size(), "node"));
     }
 
     /// Returns the badge of a run that is still open.
@@ -31,13 +45,21 @@ public final class VerdictBadge {
     }
 
     /// Says how the mounts of an ended run are now, without a period: what is down, or that they respond again, or else
-    /// the verdict's first sentence.
-    public static String now(ReloadRun run, Damage damage) {
+    /// what the reload did.
+    public static String now(ReloadRun run, Damage damage, Optional<PlainSuccess> plain) {
         if (!damage.none()) {
             return damage.sentence(run.plan().origin().namespace());
         }
-        return run.checkedAgain()
-                .map(VerdictBadge::checked)
+        return run.checkedAgain().map(VerdictBadge::checked).orElseGet(() -> atEnd(run, plain));
+    }
+
+    /// Says what a reload did, without a period. Empty before its verdict.
+    public static String atEnd(ReloadRun run, Optional<PlainSuccess> plain) {
+        return plain.map(kind ->
+                        switch (kind) {
+                            case RELOADED -> reloaded(run);
+                            case ACCEPTED -> Messages.text("run.accepted");
+                        })
                 .or(() -> run.verdict().map(v -> sentences(v)[0]))
                 .orElse("");
     }

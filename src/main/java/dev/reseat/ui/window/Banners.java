@@ -6,6 +6,7 @@ import dev.reseat.reload.RunName;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.StepState;
+import dev.reseat.reload.verdict.PlainSuccess;
 import dev.reseat.session.Connection;
 import dev.reseat.session.DetachedRun;
 import dev.reseat.text.Plurals;
@@ -39,7 +40,7 @@ import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/// The messages above the screens, the most serious first. A closed message stays hidden until its text changes.
+/// The messages below the screens, the most serious first. A closed message stays hidden until its text changes.
 final class Banners {
     static final String ANSWER = "window-asked";
     private static final String LEFT = "run-left";
@@ -246,7 +247,7 @@ final class Banners {
         ReloadPlan plan = run.plan();
         ReloadPlan.Origin at = plan.origin();
         Optional<Connection> connection = model.connectionProperty().get();
-        BadgeText end = VerdictBadge.of(run);
+        BadgeText end = VerdictBadge.of(run, PlainSuccess.of(run));
         String begun = RunSummary.second(at.madeAt(), model.services().clock().getZone());
         boolean elsewhere = connection.filter(c -> c.reaches(plan)).isEmpty();
         String advice =

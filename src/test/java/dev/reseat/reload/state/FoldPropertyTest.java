@@ -139,7 +139,7 @@ class FoldPropertyTest {
         int mounts = run.plan().mounts().size();
         int nodes = run.plan().nodes().size();
         Cells.Counts counts = Cells.Counts.NONE;
-        int mountsDone = 0;
+
         for (int m = 0; m < mounts; m++) {
             Cells.Counts row = Cells.Counts.NONE;
             for (int n = 0; n < nodes; n++) {
@@ -147,9 +147,8 @@ class FoldPropertyTest {
                 counts = counts.plus(run.cells().at(m, n).state(), 1);
             }
             assertEquals(row, run.cells().countsOfMount(m));
-            mountsDone += row.verified() + row.unverified() == nodes ? 1 : 0;
         }
-        assertEquals(mountsDone, run.cells().mountsDone());
+
         for (int n = 0; n < nodes; n++) {
             Cells.Counts column = Cells.Counts.NONE;
             @Nullable Instant latest = null;

@@ -177,7 +177,7 @@ class ConnectionPicturesTest {
                                     .closed();
                         },
                         "Continue without oracle-main…",
-                        "Go back to v0.11.0…"),
+                        "Go back to v0.11.0 for "),
                 small(
                         "connections-pin-down",
                         w -> {
@@ -191,6 +191,6 @@ class ConnectionPicturesTest {
                             runs.closed();
                         },
                         "is down on bao-0",
-                        "Go back to v0.11.0…"));
+                        "Go back to v0.11.0 for "));
     }
 }

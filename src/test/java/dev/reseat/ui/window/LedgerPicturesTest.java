@@ -30,7 +30,7 @@ class LedgerPicturesTest {
                         bao,
                         LedgerSample::reload,
                         "5 mounts respond on 3 nodes"),
-                small("ledger-responds", bao, LedgerSample::reload, "No node can show a restart"),
+                small("ledger-responds", bao, LedgerSample::reload, "logs could verify a restart"),
                 picture(
                         "ledger-results",
                         bao,

@@ -79,7 +79,7 @@ class LogPicturesTest {
                                         .press("#reload-details")
                                         .press("#reload-review"),
                         "a failover can stall"),
-                picture("logs-unread", LogPicturesTest::unverified, "No node can show a restart"),
+                picture("logs-unread", LogPicturesTest::unverified, "logs could verify a restart"),
                 picture(
                         "logs-verified",
                         w -> verified(w.go(Screen.RESULTS)),

@@ -33,9 +33,10 @@ class OneMomentTest {
             LedgerSample.reload(window);
             List<String> board = texts(window, ".main-window");
             assertEquals(1, count(board, "unverified"), board::toString);
-            assertEquals(3 + 5, count(board, "responds"), board::toString);
+            // five mounts and two standbys
+            assertEquals(5 + 2, count(board, "responds"), board::toString);
             assertEquals(1, count(board, "restart"), board::toString);
-            assertEquals(1, count(board, "unless you choose Node by node"), board::toString);
+            assertEquals(1, count(board, "only with Node by node"), board::toString);
             assertEquals(0, count(board, "fail"), board::toString);
         });
     }
@@ -49,7 +50,7 @@ class OneMomentTest {
                     1,
                     count(
                             texts(window, "#reload-panel"),
-                            "same binary, unless Reseat reads the logs"));
+                            "logs could verify a restart of the same binary."));
         });
     }
 

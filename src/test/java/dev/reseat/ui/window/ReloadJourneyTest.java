@@ -79,7 +79,7 @@ class ReloadJourneyTest {
                 "Results, a reload is running",
                 robot.lookup("#window-go-evidence").query().getAccessibleText());
         runs.verified();
-        until(() -> robot.text("#reload-verdict-title").equals("2 of 2 mounts done"));
+        until(() -> robot.text("#reload-run-scope").startsWith("10 of 10 done"));
         assertTrue(robot.shows("#reload-progress"));
         runs.closed();
         until(() -> robot.text("#reload-badge").equals("verified"));

@@ -24,7 +24,7 @@ public enum CableLine {
         return switch (status) {
             case NOT_RELOADED, WAITING, UNKNOWN -> DOTTED;
             case VERIFIED -> FULL;
-            case UNVERIFIED, REPORTED, UNCONFIRMED -> THIN;
+            case DONE, UNVERIFIED, REPORTED, UNCONFIRMED -> THIN;
             case RELOADING -> DASHED;
             case FAILED, DOWN -> CROSSED;
         };

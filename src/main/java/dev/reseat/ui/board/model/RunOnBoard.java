@@ -96,7 +96,7 @@ record RunOnBoard(RunView view, RunRows rows) {
         CellStatus standing = cells.together();
         String all = cells.sentence("board.stage.rest");
         if (!standing.begun() || standing == CellStatus.RELOADING) {
-            // one word, so that the card keeps its height
+
             String word = standing.begun() ? standing.word() : cells.words();
             return new RunBadge(standing, new BadgeText(word, standing.tone(), all));
         }
@@ -121,7 +121,7 @@ record RunOnBoard(RunView view, RunRows rows) {
 
     /// Returns the state of a node  over all mounts.
     RunBadge node(int node) {
-        StatusCounts cells = StatusCounts.of(run(), run().cells().countsOf(node));
+        StatusCounts cells = StatusCounts.ofNode(run(), node);
         String name = run().nodes().get(node).name();
         if (view.unconfirmed().contains(name) && cells.together().done()) {
             cells.unconfirmed();

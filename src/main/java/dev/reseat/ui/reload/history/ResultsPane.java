@@ -16,7 +16,6 @@ import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeNames;
 import dev.reseat.ui.text.Tone;
-import dev.reseat.ui.text.VerdictBadge;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -86,7 +85,7 @@ final class ResultsPane extends VBox {
         boolean past = !when.isEmpty();
         ReloadRun of = run.run();
         boolean cells = !of.plan().mounts().isEmpty();
-        BadgeText badge = VerdictBadge.of(of);
+        BadgeText badge = run.badge();
         verdict.show(badge.word(), run.worse() ? Tone.NEUTRAL : badge.tone());
         Visibility.show(verdict, (past || run.over()) && !inPanel);
         counts.setText(

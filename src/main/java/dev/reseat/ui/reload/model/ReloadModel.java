@@ -31,6 +31,7 @@ import dev.reseat.ui.text.NodeNames;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.FailedReloads;
 import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
@@ -540,6 +541,10 @@ public final class ReloadModel {
 
     public ReadOnlyObjectProperty<Optional<Assessment>> assessmentProperty() {
         return snapshots.shownProperty();
+    }
+
+    public FailedReloads failures() {
+        return assessmentProperty().get().map(Assessment::failures).orElse(FailedReloads.NONE);
     }
 
     public NodeNames names() {

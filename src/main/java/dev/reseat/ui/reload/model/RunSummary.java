@@ -29,6 +29,8 @@ public final class RunSummary {
     private static final DateTimeFormatter MINUTE = DateTimeFormatter.ofPattern("HH:mm");
     private static final DateTimeFormatter DAY =
             DateTimeFormatter.ofPattern("HH:mm 'on' d MMM", Locale.ENGLISH);
+    private static final DateTimeFormatter DATE =
+            DateTimeFormatter.ofPattern("d MMM uuuu, HH:mm", Locale.ENGLISH);
     private static final DateTimeFormatter SECOND =
             DateTimeFormatter.ofPattern("d MMM uuuu, HH:mm:ss", Locale.ENGLISH);
 
@@ -73,9 +75,28 @@ public final class RunSummary {
                     case StepState.Ended _ -> "run.step.checking";
                 },
                 StepText.mounts(run.plan(), reload),
-                step.nodes().size() == 1
-                        ? run.nodes().get(step.nodes().getFirst()).name()
-                        : Plurals.of(step.nodes().size(), "node"));
+                nodes(run, step));
+    }
+
+    /// Says where the run is, in words that change only with the node: `Reloading on bao-3`.
+    public static String place(ReloadRun run) {
+        Step step = run.plan().steps().get(run.currentStep());
+        return step instanceof Step.Reload
+                ? Messages.text("run.step.place", nodes(run, step))
+                : Messages.text("run.step.version");
+    }
+
+    private static String nodes(ReloadRun run, Step step) {
+        return step.nodes().size() == 1
+                ? run.nodes().get(step.nodes().getFirst()).name()
+                : Plurals.of(step.nodes().size(), "node");
+    }
+
+    /// Formats `17:41` for today, otherwise with the date.
+    public static String minute(Instant at, Instant now, ZoneId zone) {
+        ZonedDateTime then = at.atZone(zone);
+        boolean today = then.toLocalDate().equals(now.atZone(zone).toLocalDate());
+        return (today ? MINUTE : DATE).format(then);
     }
 
     public static String stepNumber(ReloadRun run) {

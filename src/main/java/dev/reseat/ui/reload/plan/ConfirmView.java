@@ -135,7 +135,7 @@ public final class ConfirmView extends Overlay {
                 title, Messages.text("reload.confirm.title", PlanSummary.question(plan)), names);
         connection.ifPresent(c -> environment.show(c.environment()));
         harmless = !model.alarming(plan);
-        objections.show(PlanCards.objections(plan, outdated, !harmless), names);
+        objections.show(PlanCards.objections(plan, outdated, !harmless, model.failures()), names);
         place.show(plan, connection);
         List<String> plugins = plan.plugins();
         place.fact("reload.confirm.plugins", plugins.size() > 1 ? Plurals.some(plugins) : "");

@@ -7,9 +7,11 @@ import dev.reseat.reload.StepText;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.kit.card.TextLine;
+import dev.reseat.ui.text.ErrorText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.snapshot.FailedReloads;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -59,7 +61,7 @@ public final class PlanCards {
     /// Returns the earlier failures of the plan's versions. Empty if there are none.
     ///
     /// @param alarming true if they speak against the plan
-    static Optional<Card> failedBefore(ReloadPlan plan, boolean alarming) {
+    static Optional<Card> failedBefore(ReloadPlan plan, boolean alarming, FailedReloads known) {
         List<Check> failures = plan.failedBefore();
         if (failures.isEmpty()) {
             return Optional.empty();
@@ -69,10 +71,22 @@ public final class PlanCards {
             String title = Messages.text("reload.failedBefore", failures.size());
             return Optional.of(
                     Card.framed(id, Tone.DANGER, title)
-                            .with(lines(failures, c -> TextLine.plain(c.text()))));
+                            .with(
+                                    lines(
+                                            failures,
+                                            c ->
+                                                    TextLine.plain(
+                                                            ErrorText.shortenedIn(
+                                                                    c.text(), known)))));
         }
         return Optional.of(
-                Card.section(id, "").with(lines(failures, c -> TextLine.muted(c.text()))));
+                Card.section(id, "")
+                        .with(
+                                lines(
+                                        failures,
+                                        c ->
+                                                TextLine.muted(
+                                                        ErrorText.shortenedIn(c.text(), known)))));
     }
 
     /// @param rights checks for rights that the token lacks
@@ -179,7 +193,8 @@ public final class PlanCards {
     ///
     /// @param outdated true if the cluster has changed since
     /// @param alarming true if failures speak against the plan
-    static List<Card> objections(ReloadPlan plan, boolean outdated, boolean alarming) {
+    static List<Card> objections(
+            ReloadPlan plan, boolean outdated, boolean alarming, FailedReloads known) {
         List<Card> cards = new ArrayList<>();
         if (outdated) {
             String newer = Messages.text("reload.confirm.newer");
@@ -189,7 +204,14 @@ public final class PlanCards {
         if (alarming) {
             cards.add(
                     Card.framed("reload-confirm-fails", Tone.DANGER, "")
-                            .with(lines(fails, c -> new TextLine(TextLine.Mark.BAD, c.text()))));
+                            .with(
+                                    lines(
+                                            fails,
+                                            c ->
+                                                    new TextLine(
+                                                            TextLine.Mark.BAD,
+                                                            ErrorText.shortenedIn(
+                                                                    c.text(), known)))));
         }
         return cards;
     }

@@ -129,7 +129,7 @@ public final class PlanView extends VBox {
         if (!trouble.isEmpty()) {
             notices.add(PlanCards.notStarted(trouble));
         }
-        PlanCards.failedBefore(plan, alarming).ifPresent(notices::add);
+        PlanCards.failedBefore(plan, alarming, model.failures()).ifPresent(notices::add);
         PlanCards.stops(plan).ifPresent(notices::add);
         if (plan.steps().isEmpty() && !plan.leftOut().isEmpty()) {
             notices.add(PlanCards.skipped(plan));

@@ -252,7 +252,8 @@ final class NextStepCards {
                             "reload.next.goBack",
                             plan.changesSettings()
                                     ? move.target().label()
-                                    : move.target().plugin() + " " + move.target().label());
+                                    : move.target().plugin() + " " + move.target().label(),
+                            Plurals.of(move.target().connections().size(), "connection"));
             case CONTINUE ->
                     move.without()
                             .map(c -> Messages.text("run.connections.without", c.name()))
@@ -268,8 +269,8 @@ final class NextStepCards {
             case CONTINUE -> Messages.text("run.continue.with", where(step));
             case GO_BACK ->
                     step.version() == null
-                            ? Messages.text("reload.next.unpin")
-                            : Messages.text("reload.next.goBack", version(step));
+                            ? Messages.text("reload.next.unpin", where(step))
+                            : Messages.text("reload.next.goBack", version(step), where(step));
             case STEP_DOWN -> Messages.text("reload.next.stepDown", step.nodes().getFirst().name());
         };
     }

@@ -38,10 +38,6 @@ import java.util.stream.Stream;
 
 /// The words of a run's page as cards: the headline, the cause, what to do, and the details. Pure.
 final class RunCards {
-    /// The letters that fit into a line of the headline, and into a line below it. The nodes have their place after three lines.
-    private static final int TITLE = 34;
-
-    private static final int NOTE = 48;
 
     /// The letters that fit into two lines of the headline, which break at words.
     private static final int LONG_TITLE = 56;
@@ -60,11 +56,8 @@ final class RunCards {
     private final String limit;
     private final String title;
 
-    /// The sentences that follow the title.
+    /// The sentences below the nodes.
     private final List<String> notes;
-
-    /// True if the first note has room right below the title. The others stand below the nodes.
-    private final boolean noteFits;
 
     RunCards(RunSituation now, ZoneId zone, RunActions actions) {
         this.now = now;
@@ -92,9 +85,6 @@ final class RunCards {
         // the list of mounts names what is down
         String whole = title.equals(answer) || !damage.none() ? "" : answer + ".";
         this.notes = Stream.concat(Stream.of(whole), notes()).filter(n -> !n.isEmpty()).toList();
-        this.noteFits =
-                !notes.isEmpty()
-                        && (free || (letters(title) <= TITLE && letters(notes.getFirst()) <= NOTE));
     }
 
     private int letters(String text) {
@@ -107,15 +97,18 @@ final class RunCards {
                         && (!damage.none()
                                 || run.outage().isPresent()
                                 || !connections.down().isEmpty()
-                                || now.view().worse());
-        // takes the room that is kept for a note
-        boolean dated = letters(title) <= TITLE && !plan.mounts().isEmpty();
-        String date = dated ? RunSummary.second(RunSummary.begun(now.view()), zone) : "";
-        return Card.headline("reload-verdict", down ? Tone.DANGER : Tone.NEUTRAL, title)
-                .with(TextLine.muted(noteFits ? notes.getFirst() : date));
+                                || now.view().worse()
+                                || reportStands());
+        return Card.headline("reload-verdict", down ? Tone.DANGER : Tone.NEUTRAL, title);
     }
 
-    /// Formats `Request 2 of 3 · Global (all 5 nodes) · 4.0 s`. The lines of the nodes name the node of a local reload.
+    /// Returns true if a node has reported an error, and no later check is the headline.
+    private boolean reportStands() {
+        return now.view().over() && run.checkedAgain().isEmpty() && run.reportedErrors() > 0;
+    }
+
+    /// Formats `13 of 18 done · Node by node · 4.0 s`, and after the end with the time in place of the counter.
+    /// The lines of the nodes name the node of a local reload.
     static String facts(RunSituation now, Instant at, ZoneId zone) {
         ReloadRun run = now.run();
         ReloadPlan plan = run.plan();
@@ -127,9 +120,11 @@ final class RunCards {
                 run.stopped().filter(s -> s.cause() == ReloadEvent.Cause.CRASH).isPresent();
         boolean timed = now.running() || (now.view().over() && !crashed);
         return Stream.of(
-                        now.running() ? RunSummary.stepNumber(run) : "",
+                        now.running()
+                                ? counter(run)
+                                : RunSummary.minute(RunSummary.begun(now.view()), at, zone),
                         plan.mounts().isEmpty()
-                                ? RunSummary.second(RunSummary.begun(now.view()), zone)
+                                ? ""
                                 : ScopeText.of(plan)
                                         .replace(" (" + plan.nodes().getFirst().name() + ")", ""),
                         timed ? NodeFact.seconds(now.view().elapsed(at)) : "")
@@ -137,23 +132,45 @@ final class RunCards {
                 .collect(Collectors.joining(" · "));
     }
 
+    /// Where nodes report, the headline counts their reports instead.
+    private static String counter(ReloadRun run) {
+        return run.plan().mounts().isEmpty() || run.plan().reporting().applies()
+                ? ""
+                : RunCount.progress(run);
+    }
+
     /// Returns what stands between the nodes and the mounts.
     List<Card> cards() {
-        TextLine[] said =
-                notes.stream().skip(noteFits ? 1 : 0).map(TextLine::plain).toArray(TextLine[]::new);
+        TextLine[] said = notes.stream().map(TextLine::plain).toArray(TextLine[]::new);
         List<Card> cards = new ArrayList<>();
         cards.add(notRecorded());
         cards.add(RunRecord.trials(now.view()));
         cards.add(
                 focusableCard("run-cause")
                         .with(said)
-                        .with(TextLine.muted(limit))
+                        .with(TextLine.muted(evidence()))
                         .with(elsewhere())
                         .with(quotes.cause(trouble.suspect().map(this::cause).orElse(""), notes)));
         cards.addAll(settled() ? List.of() : next.cards());
         cards.addAll(List.of(warnings(), lasting(), connections(), notReloaded()));
         cards.removeIf(Card::empty);
         return cards;
+    }
+
+    /// Says what a green end without proof rests on, and its limit.
+    private String evidence() {
+        if (now.view().plain().isEmpty() || run.checkedAgain().isPresent()) {
+            return limit;
+        }
+        if (now.view().reloaded()) {
+            return (Messages.text("run.reloaded.why", run.nodes().size(), plan.mounts().size())
+                            + " "
+                            + limit)
+                    .strip();
+        }
+        // the sentence above is then about the verified mounts only
+        boolean partly = run.verdict().orElseThrow().detail() == Verdict.Detail.PARTLY_VERIFIED;
+        return partly && !limit.isEmpty() ? Messages.text("run.accepted.why") + " " + limit : limit;
     }
 
     /// Returns the actions that aren't recommended. They stand below the mounts.
@@ -179,6 +196,9 @@ final class RunCards {
 
     /// Says what the fold holds.
     String summary() {
+        if (now.running() && plan.steps().size() > 1) {
+            return RunSummary.stepNumber(run);
+        }
         return plan.rehearses()
                 ? ""
                 : Messages.text("run.details", next.folded().size(), run.logs().quotes().size());
@@ -188,6 +208,10 @@ final class RunCards {
     /// @param most limits its mounts, and the request IDs
     List<Card> details(int node, int most) {
         List<Card> cards = new ArrayList<>(next.rest());
+        if (now.running() && !plan.mounts().isEmpty()) {
+            cards.addFirst(
+                    Card.section("run-step", "").with(TextLine.plain(RunSummary.currentStep(run))));
+        }
         if (node >= 0 && node < run.nodes().size()) {
             cards.add(reports(node, most));
         }
@@ -224,7 +248,7 @@ final class RunCards {
             return now.known() ? damage.sentence(home) : damage.formerly(home);
         }
         if (now.view().over()) {
-            return VerdictBadge.now(run, damage);
+            return now.view().headline();
         }
         if (now.past()) {
             return Messages.text("past.open");
@@ -235,7 +259,7 @@ final class RunCards {
         return run.reports()
                 .of(run.currentStep())
                 .map(StepReports::progress)
-                .orElseGet(() -> RunCount.progress(run));
+                .orElseGet(() -> RunSummary.place(run));
     }
 
     /// Replaces an answer that would push the nodes down.
@@ -248,6 +272,11 @@ final class RunCards {
         }
         if (run.checkedAgain().isPresent() || !connections.down().isEmpty()) {
             return Messages.text("run.brief.impaired");
+        }
+        if (run.verdict().isEmpty()) {
+            return Messages.text(
+                    "run.step.place",
+                    Plurals.of(plan.steps().get(run.currentStep()).nodes().size(), "node"));
         }
         Verdict verdict = run.verdict().orElseThrow();
         long failed = now.view().mounts().stream().filter(CellStatus::bad).count();
@@ -268,7 +297,11 @@ final class RunCards {
             return now.past()
                     ? Stream.of(Messages.text("past.open.why"))
                     : Stream.of(
-                            plan.mounts().isEmpty() ? "" : RunSummary.currentStep(run),
+                            run.reports()
+                                    .of(run.currentStep())
+                                    .filter(StepReports::awaited)
+                                    .map(StepReports::waiting)
+                                    .orElse(""),
                             run.stopped()
                                     .filter(_ -> damage.none())
                                     .map(ReloadEvent.Stopped::why)
@@ -285,7 +318,7 @@ final class RunCards {
         Damage then = Damage.atEnd(run);
         String said =
                 then.none()
-                        ? VerdictBadge.sentences(verdict)[0] + ". " + remarks(verdict)
+                        ? VerdictBadge.atEnd(run, now.view().plain()) + ". " + remarks(verdict)
                         : then.formerly(home) + ".";
         return Messages.text("run.then", said.strip());
     }
@@ -301,6 +334,10 @@ final class RunCards {
                         && !plan.mounts().isEmpty()
                         && verdict.word() == Verdict.Word.PARTIAL;
         String rest = old || !limit.isEmpty() ? "" : VerdictBadge.sentences(verdict)[1];
+        if (now.view().plain().isPresent() && !now.view().reloaded()) {
+            // the title doesn't say that the mounts respond
+            rest = (VerdictBadge.sentences(verdict)[0] + ". " + rest).strip();
+        }
         String beside = verdict.besideWithout(this::hasOwnCard);
         return ((titleShowsDamage ? withoutDamage(verdict) : rest) + " " + beside).strip();
     }

@@ -30,7 +30,6 @@ import javafx.animation.Animation;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.beans.value.ObservableValue;
-import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Button;
@@ -51,15 +50,13 @@ public final class RunPage extends VBox {
     /// Limits the lines of nodes. One more node takes no more room than the line that would count it.
     private static final int NODES = 6;
 
-    private static final PseudoClass STEADY = PseudoClass.getPseudoClass("steady");
-
     private final ReloadModel model;
     private final OpenedRun opened;
     private final RunActions actions;
     private final ZoneId zone;
     private final CardView headline = new CardView("reload-verdict");
     private final Label facts = PanelWidgets.muted("");
-    private final VBox head = PanelWidgets.column("run-head", headline, facts);
+    private final RunHead head = new RunHead(headline, facts);
     private final NodeBars nodes = new NodeBars(this::selectNode);
     private final Label otherNodes = PanelWidgets.muted("");
     private final VBox progress;
@@ -102,12 +99,8 @@ public final class RunPage extends VBox {
         facts.setId("reload-run-scope");
         Visibility.whileNotEmpty(facts);
         Visibility.whileNotEmpty(otherNodes);
-        progress =
-                PanelWidgets.column(
-                        "run-nodes",
-                        PanelWidgets.section(Messages.text("reload.nodes")),
-                        nodes,
-                        otherNodes);
+        progress = PanelWidgets.column("run-nodes", nodes, otherNodes);
+
         progress.setId("reload-progress");
         mounts.setAccessibleText(Messages.text("run.mounts"));
         Hyperlink results =
@@ -120,7 +113,12 @@ public final class RunPage extends VBox {
         scroll =
                 PanelWidgets.scroll(
                         PanelWidgets.column(
-                                "reload-body", head, progress, cards, mounts, offers, details));
+                                "reload-body",
+                                PanelWidgets.column("run-nodes", head, progress),
+                                cards,
+                                mounts,
+                                offers,
+                                details));
         scroll.setId("run-page");
         stickyButton = new StickyLine(scroll, nodes);
         VBox.setVgrow(scroll, Priority.ALWAYS);
@@ -241,10 +239,10 @@ public final class RunPage extends VBox {
     /// a run without mounts.
     private int showNodes(RunSituation shown) {
         RunView view = shown.view();
-        boolean any = !view.mounts().isEmpty();
-        head.pseudoClassStateChanged(STEADY, any);
-        List<NodeFact> all = any ? nodeFacts(shown) : List.of();
+
+        List<NodeFact> all = view.mounts().isEmpty() ? List.of() : nodeFacts(shown);
         Visibility.show(progress, !all.isEmpty());
+        head.aboveNodes(!all.isEmpty());
         if (all.isEmpty()) {
             return -1;
         }

@@ -9,20 +9,16 @@ import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.state.RunView;
+import dev.reseat.ui.text.ErrorText;
 import dev.reseat.ui.text.Messages;
-import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.answer.Probe;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.stream.Stream;
 
 /// Quotes what servers, plugins and logs have said about a run: the cause in sight, and everything under *Details*. Pure.
 final class RunQuotes {
     private static final int MOST = 6;
-
-    /// Keeps the buttons below the cause in sight.
-    private static final int LONGEST = 200;
 
     private final ReloadRun run;
     private final boolean hangs;
@@ -66,41 +62,9 @@ final class RunQuotes {
         boolean verified = run.verdict().filter(v -> v.word() == Verdict.Word.VERIFIED).isPresent();
         return new TextLine[] {
             TextLine.plain(cause.isEmpty() || hangs ? inferred : ""),
-            new TextLine(TextLine.Mark.QUOTE, shortened(quote.strip().replaceAll("\\s+", " "))),
-            TextLine.muted(verified ? "" : String.join(" ", run.logs().gaps()))
+            new TextLine(TextLine.Mark.QUOTE, ErrorText.shortened(quote)),
+            TextLine.muted(verified ? "" : String.join(" ", run.logs().unexpectedGaps()))
         };
-    }
-
-    /// Keeps a known cause. Otherwise leaves out the middle, because a server puts the cause at the end of its message.
-    static String shortened(String text) {
-        if (text.codePointCount(0, text.length()) <= LONGEST) {
-            return text;
-        }
-        int tail = text.offsetByCodePoints(text.length(), -LONGEST * 3 / 4);
-        Optional<MatchResult> known = PluginErrorGuide.causeIn(text);
-        if (known.isEmpty()) {
-            return text.substring(0, text.offsetByCodePoints(0, LONGEST / 4))
-                    + " … "
-                    + text.substring(tail);
-        }
-        // Vault lists one error for each plugin protocol that it has tried.
-        Optional<String> item =
-                Stream.of(text.split(" \\* ", -1))
-                        .filter(i -> i.length() < LONGEST && i.contains(known.get().group()))
-                        .findFirst();
-        if (item.isPresent()) {
-            return "… " + item.get();
-        }
-        int start = known.get().start();
-        if (start >= tail) {
-            return "… "
-                    + text.substring(Math.min(start, Math.max(tail, text.indexOf(' ', tail) + 1)));
-        }
-        int limit = text.offsetByCodePoints(start, LONGEST * 3 / 4);
-        int end = Math.max(known.get().end(), text.lastIndexOf(' ', limit));
-        return (start > 0 ? "… " : "")
-                + text.substring(start, end)
-                + (end < text.length() ? " …" : "");
     }
 
     List<Card> details() {

@@ -2,6 +2,7 @@ package dev.reseat.ui.reload.run;
 
 import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
@@ -13,6 +14,7 @@ import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.PluginBuild;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -72,6 +74,13 @@ final class RunRows {
             // a later check has found that it responds
             return new Item(path, Messages.text("run.wasDown"), Tone.NEUTRAL);
         }
+        if (now.view().reloaded()) {
+            // the headline says that all are done
+            PluginBuild runs =
+                    ReloadPlan.starts(
+                            now.run().plan().choice(), now.run().plan().mounts().get(mount));
+            return new Item(path, runs.label(), Tone.NEUTRAL);
+        }
         return new Item(
                 path, now.names().shorten(CellBadge.ofMount(now.run(), mount)), state.tone());
     }
@@ -82,7 +91,7 @@ final class RunRows {
             case DOWN, FAILED -> 0;
             case UNKNOWN, UNCONFIRMED -> 1;
             case RELOADING -> mounts > SHORT ? 2 : 3;
-            case UNVERIFIED, VERIFIED, REPORTED, WAITING, NOT_RELOADED -> 3;
+            case UNVERIFIED, DONE, VERIFIED, REPORTED, WAITING, NOT_RELOADED -> 3;
         };
     }
 

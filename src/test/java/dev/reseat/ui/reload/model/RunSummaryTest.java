@@ -17,6 +17,7 @@ import dev.reseat.ui.reload.plan.PlanSummary;
 import dev.reseat.ui.state.PlanPlaces;
 import dev.reseat.ui.text.CellBadge;
 import dev.reseat.ui.text.NodeFact;
+import dev.reseat.ui.text.RunCount;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.MountLocation;
@@ -91,15 +92,15 @@ class RunSummaryTest {
     }
 
     @Test
-    void aMountCountsOnceEveryNodeHasIt() {
+    void theCounterMovesWithEachNode() {
         begin(Plans.ofAuths(Pace.TOGETHER, "corp"));
         runs.sent(0).done(0);
         for (int n = 0; n < 4; n++) {
             runs.seen(0, n, SampleCluster.CORP_NEW);
         }
-        assertEquals(0, runs.run().cells().mountsDone());
+        assertEquals("4 of 5 done", RunCount.progress(runs.run()));
         runs.seen(0, 4, SampleCluster.CORP_NEW);
-        assertEquals(1, runs.run().cells().mountsDone());
+        assertEquals("5 of 5 done", RunCount.progress(runs.run()));
     }
 
     @Test

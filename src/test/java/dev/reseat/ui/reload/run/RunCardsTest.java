@@ -17,6 +17,7 @@ import dev.reseat.reload.ReloadEvent.Cause;
 import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadEvent.Says;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.NextStep;
@@ -39,6 +40,7 @@ import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.answer.ReloadStatus;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
@@ -191,7 +193,6 @@ public class RunCardsTest {
         assertEquals(
                 """
                 5 mounts are down on bao-3
-                4 Mar 2026, 10:00:00
 
                 bao-3 couldn’t start corp-sso v0.9.2.
                 route entry found, but backend is nil
@@ -202,7 +203,7 @@ public class RunCardsTest {
                 Or:
                 1. Check that the file of corp-sso v0.9.1 still has the sha256 9b1d44e0… on each node. \
                 Reseat couldn’t read whether a later version has overwritten it.
-                2. Go back to v0.9.1…
+                2. Go back to v0.9.1 for 3 mounts…
 
                 1 more is in another namespace. Reload there:
 
@@ -272,7 +273,9 @@ public class RunCardsTest {
                                 "1. Copy the corp-sso v0.9.2, acme-dns v1.5.0, scanner programs to"),
                 text(cards));
         assertEquals(
-                List.of("Go back to corp-sso v0.9.1…", "Go back to acme-dns v1.4.2…"),
+                List.of(
+                        "Go back to corp-sso v0.9.1 for auth/corp/…",
+                        "Go back to acme-dns v1.4.2 for acme-edge/…"),
                 actions(cards).stream()
                         .map(Action::text)
                         .filter(t -> t.startsWith("Go back"))
@@ -397,16 +400,16 @@ public class RunCardsTest {
         begin(three()).verified().closed();
         assertEquals(
                 """
-                2 mounts now run v0.9.2 on 5 nodes
-                4 Mar 2026, 10:00:00
+                The server accepted the reload
 
-                No node can show a restart of the same binary, unless you choose Node by node and let Reseat read the logs (see the plan’s Details).
+                2 mounts now run v0.9.2 on 5 nodes.
+                Every mount responds. Only the nodes’ logs could verify a restart of the same binary, and only with Node by node.
 
-                Go back to v0.9.1…\
+                Go back to v0.9.1 for 2 mounts…\
                 """,
                 text(cards()));
         assertEquals(
-                List.of("Go back to v0.9.1…"),
+                List.of("Go back to v0.9.1 for 2 mounts…"),
                 actions(cards()).stream().map(Action::text).toList());
         assertEquals(List.of(), blue(cards()));
     }
@@ -458,6 +461,43 @@ public class RunCardsTest {
                         .endsWith(
                                 "The standbys’ logs show each restart only if you choose Node by node."),
                 text(cards()));
+    }
+
+    @Test
+    void aPlainReloadSaysThatItHasReloadedAndThenTheLimitOfItsEvidence() {
+        begin(Plans.sameBinary(Example.VAULT_1_20, ReloadScope.LOCAL, Pace.TOGETHER, 2))
+                .sent(0)
+                .done(0);
+        runs.seen(0, 0, Plans.OLD).seen(1, 0, Plans.OLD).closed();
+
+        assertEquals(
+                """
+                Reloaded 2 mounts on 1 node
+
+                The node reported success, and every mount responds. Only the nodes’ logs could verify a restart of the same binary.\
+                """,
+                text(cards().subList(0, 2)));
+        assertEquals("done", view().badge().word());
+        assertEquals(List.of("docs-0/: v1.0.0", "docs-1/: v1.0.0"), rows());
+        assertEquals("done, unverified", runs.run().verdict().orElseThrow().shown());
+    }
+
+    @Test
+    void aReportedErrorIsRedAndLogsThatAreNeverReadAreNotMissed() {
+        begin(Plans.changing(Example.ENTERPRISE, ReloadScope.GLOBAL, Pace.TOGETHER, 1));
+        ReloadStatus reports =
+                new ReloadStatus(List.of(new ReloadStatus.Report("id-7", "no such file")));
+        runs.then(n -> new ReloadEvent.LogMissed(n, Example.START, 1, "never read"));
+        runs.then(n -> new ReloadEvent.LogMissed(n, Example.START, 0, "it has ended"));
+        runs.sent(0).done(0).seen(0, 0, Plans.NEW);
+        runs.then(n ->
+                        new ReloadEvent.Reported(
+                                n, Example.START, reports, new ReloadEvent.Poll(0, 0, "")))
+                .closed();
+
+        assertEquals(Tone.DANGER, cards().getFirst().tone());
+        assertFalse(text(cards()).contains("never read"), text(cards()));
+        assertTrue(text(cards()).contains("are missing: it has ended"), text(cards()));
     }
 
     @Test
@@ -548,7 +588,7 @@ public class RunCardsTest {
         for (Journal.Stored run : List.of(PastRun.partial(), PastRun.rehearsal())) {
             Journal.Stored open = new Journal.Stored(run.plan(), run.events().subList(0, 1));
             List<Card> cards = cards(situation(past(open), true, false, true));
-            assertTrue(text(cards).startsWith("No verdict yet\nAnother copy"), text(cards));
+            assertTrue(text(cards).startsWith("No verdict yet\n\nAnother copy"), text(cards));
         }
     }
 
@@ -568,7 +608,7 @@ public class RunCardsTest {
         Verdict verdict = new Verdict(Verdict.Word.PARTIAL, late, "");
         begin(three()).sent(0).then(n -> new ReloadEvent.Closed(n, SampleCluster.READ, verdict, 4));
         String said = text(cards(situation(view(), true, false, false)));
-        assertTrue(said.matches("(?s)docs/ is late\n[^\n]*\n\nWarning: Connect to .*"), said);
+        assertTrue(said.matches("(?s)docs/ is late\n\nWarning: Connect to .*"), said);
         runs.checkedAgain();
         String checked = text(cards(situation(view(), true, true, true)));
         assertTrue(checked.contains("When it ended: docs/ is late."), checked);
@@ -592,11 +632,21 @@ public class RunCardsTest {
     }
 
     @Test
-    void whileItRunsItSaysWhichRequestIsOutAndWhatIsDown() {
+    void whileItRunsItSaysWhereAndWhatIsDown() {
         begin(three()).sent(0);
-        assertEquals("0 of 3 mounts done\nReloading auth/corp/ on 5 nodes", text(cards()));
-        runs.done(0);
-        assertTrue(text(cards()).endsWith("Checking auth/corp/ on 5 nodes"));
+        assertEquals("Reloading on 5 nodes", text(cards()));
+        runs.done(0)
+                .seen(
+                        runs.run().plan().steps().getFirst().mounts().getFirst(),
+                        0,
+                        SampleCluster.CORP_NEW);
+        RunSituation running = situation(view(), false, true, true);
+        assertTrue(
+                RunCards.facts(running, SampleCluster.READ, ZoneOffset.UTC)
+                        .startsWith("1 of 15 done · Global"));
+        RunCards page = new RunCards(running, ZoneOffset.UTC, recorded);
+        assertEquals("request 1 of 2", page.summary());
+        assertEquals("Checking auth/corp/ on 5 nodes", page.details(0, 5).getFirst().text());
         runs.down(runs.run().plan().steps().getFirst().mounts().getFirst(), 3);
         assertEquals("auth/corp/ is down on bao-3", cards().getFirst().title());
         assertEquals(List.of(), blue(cards()), "nothing can be planned during a reload");
@@ -609,7 +659,7 @@ public class RunCardsTest {
         IntStream.range(0, 5).forEach(node -> runs.down(canary, node));
 
         assertEquals("Checking auth/corp/ on 5 nodes", RunSummary.currentStep(runs.run()));
-        assertEquals("Request 1 of 2", RunSummary.stepNumber(runs.run()));
+        assertEquals("request 1 of 2", RunSummary.stepNumber(runs.run()));
     }
 
     /// A text with tabs is wrapped too late, and runs out of its box.
