@@ -15,8 +15,13 @@ interface DetailsContent {
 
     BadgeText badge();
 
-    /// Returns what the panel shows: the answer first, then the checks, the facts last.
+    /// Returns what the panel shows: a problem first, then the facts.
     List<Card> cards(Panel panel);
+
+    /// Returns the cards that stand in folds, with their titles, for a copy.
+    default List<Card> folded(Panel panel) {
+        return List.of();
+    }
 
     default List<Action> actions(Panel panel) {
         return List.of();

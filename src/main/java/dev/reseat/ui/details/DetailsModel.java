@@ -214,8 +214,12 @@ public final class DetailsModel implements DetailsActions {
         return assessment().flatMap(now -> NextStep.revive(now, mount, ranWell));
     }
 
+    Panel panel() {
+        return new Panel(this, clock.getZone(), unfolded::contains);
+    }
+
     List<Card> cards() {
-        Panel panel = new Panel(this, clock.getZone(), unfolded::contains);
+        Panel panel = panel();
         return shown.get().stream()
                 .flatMap(s ->
                         Stream.concat(
@@ -226,7 +230,7 @@ public final class DetailsModel implements DetailsActions {
     }
 
     Card footer() {
-        Panel panel = new Panel(this, clock.getZone(), unfolded::contains);
+        Panel panel = panel();
         return Card.section("details-footer", "")
                 .with(
                         shown.get().stream()
@@ -249,7 +253,9 @@ public final class DetailsModel implements DetailsActions {
                 .flatMap(s ->
                         Stream.concat(
                                 Stream.of(s.name() + ": " + s.content().badge().word()),
-                                s.content().cards(whole).stream()
+                                Stream.concat(
+                                                s.content().cards(whole).stream(),
+                                                s.content().folded(whole).stream())
                                         .filter(c -> !c.empty())
                                         .map(Card::text)
                                         .filter(t -> !t.isEmpty())))

@@ -30,17 +30,15 @@ public final class DetailsView extends VBox {
     private final ScrollPane scroll;
     private final CardStack cards = new CardStack("details-cards", this::focusContent);
 
-    /// The cards above the field for a node's address, or above a mount's test read.
+    /// The cards above the field for a node's address.
     private final CardStack own = new CardStack("details-cards", this::focusContent);
 
-    private final TestReadPart test;
-    private final RawPart raw;
+    private final DetailsFolds folds;
     private final CardView footer = new CardView("details-footer");
 
     public DetailsView(DetailsModel model) {
         this.model = model;
-        this.test = new TestReadPart("details-test", "details.test.why", model.testRead);
-        this.raw = new RawPart(model);
+        this.folds = new DetailsFolds(model);
         setId("details");
         title.setId("details-title");
         title.setMaxWidth(Double.MAX_VALUE);
@@ -48,7 +46,7 @@ public final class DetailsView extends VBox {
         scroll =
                 PanelWidgets.scroll(
                         PanelWidgets.column(
-                                "details", own, new NodeRoutePart(model.route), test, cards, raw));
+                                "details", own, new NodeRoutePart(model.route), cards, folds));
         scroll.setId("details-scroll");
         scroll.setFocusTraversable(false);
         VBox.setVgrow(scroll, Priority.ALWAYS);
@@ -90,7 +88,8 @@ public final class DetailsView extends VBox {
                 .ifPresent(s -> {
                     DetailsContent content = s.content();
                     boolean another = !s.name().equals(title.getText());
-                    boolean followed = another && (holdsFocus(cards) || holdsFocus(own));
+                    boolean followed =
+                            another && (holdsFocus(cards) || holdsFocus(own) || holdsFocus(folds));
                     if (another) {
                         scroll.setVvalue(0);
                     }
@@ -103,8 +102,7 @@ public final class DetailsView extends VBox {
                     int above = above(content, all);
                     own.show(all.subList(0, above));
                     cards.show(all.subList(above, all.size()));
-                    Visibility.show(test, content instanceof MountFacts m && m.testable());
-                    Visibility.show(raw, !content.topics().isEmpty());
+                    folds.show(content);
                     footer.show(model.footer());
                     // the link that opened this item is gone, and the focus with it
                     if (followed) {
@@ -115,12 +113,8 @@ public final class DetailsView extends VBox {
 
     /// Counts the cards that come before the input field.
     private static int above(DetailsContent content, List<Card> all) {
-        List<String> below =
-                content instanceof MountFacts
-                        ? List.of("details-sharing", "details-facts", "details-past")
-                        : List.of("details-past");
-        return content instanceof NodeFacts || content instanceof MountFacts
-                ? (int) all.stream().takeWhile(c -> !below.contains(c.id())).count()
+        return content instanceof NodeFacts
+                ? (int) all.stream().takeWhile(c -> !c.id().equals("details-past")).count()
                 : 0;
     }
 

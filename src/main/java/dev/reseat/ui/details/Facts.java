@@ -7,6 +7,8 @@ import java.util.List;
 
 /// Collects facts and leaves out empty ones.
 final class Facts {
+    private static final int HASH = 18;
+
     private final List<Fact> facts = new ArrayList<>();
 
     /// @param id short word, used in node ids
@@ -16,6 +18,13 @@ final class Facts {
             facts.add(new Fact(id, Messages.text(key), value));
         }
         return this;
+    }
+
+    /// Adds a checksum or an ID, whose beginning is enough to tell it apart.
+    Facts hash(String id, String key, String value) {
+        return value.isEmpty()
+                ? this
+                : add(new Fact(id, Messages.text(key), value).abbreviated(HASH));
     }
 
     /// Adds a value that is a word, not a name or a version.

@@ -3,9 +3,7 @@ package dev.reseat.ui.details;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
-import dev.reseat.ui.kit.card.Fact;
 import dev.reseat.ui.kit.card.TextLine;
-import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountBadge;
@@ -13,20 +11,16 @@ import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.RawJsonTopic;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
-import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.reasons.Reason;
 import dev.reseat.vault.reasons.Reasoning;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.MountState;
-import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.NodeReports;
 import dev.reseat.vault.traits.ServerTraits;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The details of a mount.
@@ -41,7 +35,6 @@ import java.util.stream.Stream;
 record MountFacts(
         Assessed assessed,
         BadgeText badge,
-        List<Fact> facts,
         Reasoning reasoning,
         NodeReports words,
         Optional<MountState.Unanswered> unanswered,
@@ -64,7 +57,6 @@ record MountFacts(
         return new MountFacts(
                 assessed,
                 MountBadge.of(assessed.state()).orElse(order),
-                facts(assessment, assessed),
                 Reasoning.of(assessment, assessed, words),
                 words,
                 Optional.ofNullable(assessment.unanswered().get(assessed.location())),
@@ -77,33 +69,6 @@ record MountFacts(
                 Reasoning.upgrade(assessment, assessed, words),
                 assessed.down() || assessment.down() == 0,
                 assessment.snapshot().traits());
-    }
-
-    private static List<Fact> facts(Assessment assessment, Assessed assessed) {
-        Mount m = assessed.mount();
-        Optional<PluginBuild> running = Optional.ofNullable(m.running()).filter(b -> !b.blank());
-        Optional<PluginBuild> next =
-                assessed.next() instanceof NextStart.Row row
-                        ? Optional.of(row.plugin().build()).filter(b -> !b.equals(m.running()))
-                        : Optional.empty();
-        return new Facts()
-                .add("plugin", "mounts.plugin", m.plugin())
-                .add("configured", "mounts.configured", m.configuredVersion())
-                .add("running", "mounts.running", running.map(MountFacts::version).orElse(""))
-                .add("next", "mounts.next", next.map(MountFacts::version).orElse(""))
-                .add("namespace", "details.namespace", assessment.snapshot().namespace().label())
-                .word("description", "mounts.description", m.description())
-                .add("accessor", "mounts.accessor", m.accessor())
-                .word("deprecation", "mounts.deprecation", Facts.deprecation(m.deprecation()))
-                .add("sha256", "mounts.sha256", running.map(PluginBuild::sha256).orElse(""))
-                .add("nextSha256", "mounts.next.sha256", next.map(PluginBuild::sha256).orElse(""))
-                .all();
-    }
-
-    private static String version(PluginBuild build) {
-        return build.version().isEmpty() || build.version().startsWith("+")
-                ? build.label()
-                : build.version();
     }
 
     /// Lists mounts with the same external build. If the plugin is multiplexed, they share one process. The server doesn't report
@@ -127,20 +92,60 @@ record MountFacts(
 
     @Override
     public List<Card> cards(Panel panel) {
-        List<Card> cards = new ArrayList<>(List.of(answer(panel), checked(panel)));
-        cards.add(NodeReportsCard.of(this, panel));
-        cards.add(connections.card(panel, true));
-        String whyShared = sharing.isEmpty() ? "" : Messages.text("details.sharing.why");
-        cards.add(
-                Card.section("details-sharing", Messages.text("details.sharing"))
-                        .with(TextLine.muted(whyShared))
-                        .with(panel.some("details-sharing-more", sharing, 4, panel::mount)));
-        DetailsTarget plugin = new DetailsTarget.OfPlugin(path().type(), assessed.mount().plugin());
-        Action link = panel.link("details-plugin", plugin, plugin.name());
-        List<Fact> linked =
-                facts.stream().map(f -> f.id().equals("plugin") ? f.with(link) : f).toList();
-        cards.add(Card.section("details-facts", Messages.text("details.mount")).with(linked));
-        return cards;
+        Card nodes = NodeReportsCard.of(this, panel);
+        Card identity =
+                MountCards.identity(
+                        assessed, panel, upgrade.map(version -> panel.upgrade(path(), version)));
+        Card settings = MountCards.settings(assessed.mount());
+        Card databases = connections.card(panel, true);
+        return problem()
+                ? List.of(
+                        answer(panel),
+                        nodes,
+                        identity.titled(Messages.text("details.mount")),
+                        settings,
+                        databases)
+                : List.of(identity, settings, nodes, databases);
+    }
+
+    /// Returns true if the explanation comes before the facts. What the token can't tell is no problem of the mount.
+    private boolean problem() {
+        MountState state = assessed.state();
+        return words.drift()
+                || !(state instanceof MountState.InOrder || state instanceof MountState.Unknown);
+    }
+
+    /// Returns the mounts that may share its process; an empty card if there are none.
+    Card sharingCard(Panel panel) {
+        return Card.section("details-sharing", "")
+                .with(TextLine.muted(sharing.isEmpty() ? "" : Messages.text("details.sharing.why")))
+                .with(panel.some("details-sharing-more", sharing, 8, panel::mount));
+    }
+
+    /// Returns why it runs its version: the answer, unless that stands at the top, and the other checks.
+    Card reasonsCard() {
+        return Card.section("details-checked", "")
+                .with(TextLine.plain(problem() ? "" : reasoning.answer()))
+                .with(
+                        reasoning.reasons().stream()
+                                .filter(r -> !reasoning.answer().contains(r.sentence()))
+                                .map(MountFacts::line)
+                                .toArray(TextLine[]::new));
+    }
+
+    String reasonsTitle() {
+        if (problem()) {
+            return Messages.text("details.checked");
+        }
+        boolean ordinary = assessed.state() instanceof MountState.InOrder && testable();
+        return ordinary ? Messages.text("details.why") : reasoning.question();
+    }
+
+    @Override
+    public List<Card> folded(Panel panel) {
+        return List.of(
+                sharingCard(panel).titled(Messages.text("details.sharing")),
+                reasonsCard().titled(reasonsTitle()));
     }
 
     private MountPath path() {
@@ -158,9 +163,8 @@ record MountFacts(
         Action.Kind kind = first && !heals ? Action.Kind.RECOMMENDED : Action.Kind.PLAIN;
         Optional<Action> back = panel.revive(assessed, words, kind);
         Optional<Action> repair = repair(panel, back.isPresent() && !heals);
-        Optional<Action> move = upgrade.map(version -> panel.upgrade(path(), version));
-        return card.with(
-                Stream.of(back, repair, move).flatMap(Optional::stream).toArray(Action[]::new));
+
+        return card.with(Stream.of(back, repair).flatMap(Optional::stream).toArray(Action[]::new));
     }
 
     /// The recommended reload. Where only a restart helps, there is none.
@@ -175,35 +179,6 @@ record MountFacts(
         return Optional.of(
                 heal.map(step -> panel.heal(step, kind))
                         .orElseGet(() -> panel.reload("details-reload", kind, List.of(path()))));
-    }
-
-    /// Returns the card with the other checks. It shows a summary until the user unfolds it.
-    private Card checked(Panel panel) {
-        List<Reason> others =
-                reasoning.reasons().stream()
-                        .filter(r -> !reasoning.answer().contains(r.sentence()))
-                        .toList();
-        String summary =
-                List.of(Reason.Kind.values()).stream()
-                        .map(k -> count(k, others.stream().filter(r -> r.kind() == k).count()))
-                        .filter(s -> !s.isEmpty())
-                        .collect(Collectors.joining(", "));
-        String id = "details-checked";
-        Card card =
-                Card.section(id, Messages.text("details.checked")).with(TextLine.muted(summary));
-        return others.isEmpty() || panel.open().test(id)
-                ? card.with(others.stream().map(MountFacts::line).toArray(TextLine[]::new))
-                : card.with(panel.unfold(id, Messages.text("details.nodes.show")));
-    }
-
-    private static String count(Reason.Kind kind, long number) {
-        String key =
-                switch (kind) {
-                    case PASSES -> "details.checked.passes";
-                    case EXPLAINS -> "details.checked.explains";
-                    case UNSEEN -> "details.checked.unseen";
-                };
-        return number == 0 ? "" : Messages.text(key, number);
     }
 
     private static TextLine line(Reason reason) {

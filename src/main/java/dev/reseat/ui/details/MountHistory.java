@@ -5,6 +5,8 @@ import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.journal.ReportFormat;
 import dev.reseat.reload.journal.TouchedItem;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.PlainSuccess;
 import dev.reseat.session.Connection;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
@@ -20,7 +22,9 @@ import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Site;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Past reloads that touched the shown item. Read in the background when another item is opened or the journal changes, but not
@@ -42,16 +46,18 @@ final class MountHistory extends BackgroundQuery<MountHistory.Result> {
     /// @param read false before the first read
     /// @param trouble why the journal can't be read, as a sentence; empty if it can
     /// @param ranWell builds with which a mount worked, the newest first
+    /// @param badges of the runs that were read whole, which can say more than their stored verdicts
     record Result(
             Optional<Query> what,
             boolean read,
             List<Journal.Summary> runs,
             String trouble,
-            List<PluginBuild> ranWell) {
+            List<PluginBuild> ranWell,
+            Map<RunId, BadgeText> badges) {
         static final Result NOTHING = unread(Optional.empty());
 
         static Result unread(Optional<Query> what) {
-            return new Result(what, false, List.of(), "", List.of());
+            return new Result(what, false, List.of(), "", List.of(), Map.of());
         }
 
         /// Returns an empty card if the cluster doesn't name the item, because then the journal can't be searched for it.
@@ -67,12 +73,22 @@ final class MountHistory extends BackgroundQuery<MountHistory.Result> {
             return card.with(panel.some("details-past-more", runs, 4, run -> row(panel, run)));
         }
 
-        private static Fact row(Panel panel, Journal.Summary run) {
-            BadgeText badge = VerdictBadge.of(run);
+        private Fact row(Panel panel, Journal.Summary run) {
+            BadgeText badge = badges.getOrDefault(run.run(), VerdictBadge.of(run));
             String id = run.run().value();
             String when = panel.date(run.begunAt());
-            String said = badge.word() + " · " + run.what();
-            return Fact.state("details-run-" + id, when, badge.tone(), said, run.sentence())
+            String said =
+                    what.filter(MountHistory::ofMount).isPresent()
+                            ? badge.word()
+                            : badge.word() + " · " + run.what();
+            return new Fact(
+                            "details-run-" + id,
+                            when,
+                            said,
+                            run.sentence(),
+                            true,
+                            Optional.of(badge.tone()),
+                            List.of())
                     .with(
                             Action.link(
                                     "details-run-" + id,
@@ -110,22 +126,37 @@ final class MountHistory extends BackgroundQuery<MountHistory.Result> {
         try {
             List<Journal.Summary> runs =
                     services.history().touching(what.item(), what.site(), MOST);
-            return new Result(Optional.of(what), true, runs, "", ranWell(what.item(), runs));
+            List<ReloadRun> whole =
+                    ofMount(what)
+                            ? services.history()
+                                    .runs(runs.subList(0, Math.min(WHOLE, runs.size())))
+                                    .toList()
+                            : List.of();
+            return new Result(
+                    Optional.of(what), true, runs, "", ranWell(what.item(), whole), badges(whole));
         } catch (JournalException e) {
             LOG.log(System.Logger.Level.WARNING, "the journal could not be asked", e);
             String trouble = Messages.text("past.trouble", String.valueOf(e.getMessage()));
-            return new Result(Optional.of(what), true, List.of(), trouble, List.of());
+            return new Result(Optional.of(what), true, List.of(), trouble, List.of(), Map.of());
         }
     }
 
-    private List<PluginBuild> ranWell(TouchedItem what, List<Journal.Summary> runs) {
-        return what.kind().equals("mount")
-                ? services.history()
-                        .runs(runs.subList(0, Math.min(WHOLE, runs.size())))
-                        .flatMap(run -> run.ranWell(new MountPath(what.name())).stream())
-                        .distinct()
-                        .toList()
-                : List.of();
+    private static boolean ofMount(Query query) {
+        return query.item().kind().equals("mount");
+    }
+
+    private static List<PluginBuild> ranWell(TouchedItem mount, List<ReloadRun> runs) {
+        return runs.stream()
+                .flatMap(run -> run.ranWell(new MountPath(mount.name())).stream())
+                .distinct()
+                .toList();
+    }
+
+    private static Map<RunId, BadgeText> badges(List<ReloadRun> runs) {
+        Map<RunId, BadgeText> badges = new HashMap<>();
+        runs.forEach(
+                run -> badges.put(run.plan().id(), VerdictBadge.of(run, PlainSuccess.of(run))));
+        return badges;
     }
 
     /// Shows the runs of an item, reading them if it is another one. An empty item clears the list.

@@ -59,8 +59,14 @@ record PluginFacts(
     ///
     /// @param running those of its mounts that are in this namespace
     /// @param declared true if it comes from the server's configuration
+    /// @param file the name of its program; empty if the token may not read it
     record Version(
-            Plugin row, Users users, List<Assessed> running, boolean pinned, boolean declared) {
+            Plugin row,
+            Users users,
+            List<Assessed> running,
+            boolean pinned,
+            boolean declared,
+            String file) {
         static Version of(Plugin row, Users users, String pin, Optional<Catalog> catalog) {
             return new Version(
                     row,
@@ -70,7 +76,8 @@ record PluginFacts(
                             .sorted(Comparator.comparingInt(PluginFacts::rank))
                             .toList(),
                     !pin.isEmpty() && pin.equals(row.build().version()),
-                    catalog.filter(c -> c.declared(row)).isPresent());
+                    catalog.filter(c -> c.declared(row)).isPresent(),
+                    catalog.flatMap(c -> c.file(row)).orElse(""));
         }
 
         /// Names the users that the card doesn't list as its mounts.
@@ -249,6 +256,7 @@ record PluginFacts(
         List<Fact> facts =
                 new ArrayList<>(
                         new Facts()
+                                .add("file-" + number, "details.plugin.file", version.file())
                                 .add("sha256-" + number, "plugins.sha256", row.build().sha256())
                                 .all());
         facts.addAll(mounts(panel, id + "-more", version.running()));

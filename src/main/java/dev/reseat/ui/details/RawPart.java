@@ -22,7 +22,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// Shows the server's JSON about the item. The user requests it and can search and copy it.
+/// Shows the server's JSON about the item. The user can search and copy it.
 final class RawPart extends VBox {
     private final DetailsModel model;
     private final CardView card = new CardView("details-raw");
@@ -100,13 +100,9 @@ final class RawPart extends VBox {
         boolean here = result.of().isPresent();
         boolean waits = result.going() && result.answers().isEmpty();
         RawText raw = here && !waits ? RawText.of(result.answers()) : new RawText("", List.of());
-        String ask =
-                Messages.text(
-                        result.going()
-                                ? "details.nodes.asking"
-                                : here ? "details.nodes.again" : "details.raw.ask");
+        String ask = Messages.text(result.going() ? "details.nodes.asking" : "details.nodes.again");
         card.show(
-                Card.section("details-raw", Messages.text("details.raw"))
+                Card.section("details-raw", "")
                         .with(raw.said().stream().map(TextLine::muted).toArray(TextLine[]::new))
                         .with(Action.link("details-raw-ask", ask, model::askRaw)));
         Visibility.show(tools, !raw.json().isEmpty());

@@ -24,8 +24,9 @@ final class TestReadPart extends VBox {
     private Optional<TestReadModel.Subject> of = Optional.empty();
 
     /// @param id prefix of the node ids
+    /// @param title empty inside a fold, which has its own
     /// @param why message key of the explanation
-    TestReadPart(String id, String why, TestReadModel model) {
+    TestReadPart(String id, String title, String why, TestReadModel model) {
         this.id = id;
         this.result = new CardView(id + "-said");
         CardView about = new CardView(id);
@@ -42,9 +43,7 @@ final class TestReadPart extends VBox {
         attempt.setOnAction(_ -> model.attempt(path.getText()));
         HBox line = new HBox(path, attempt);
         line.getStyleClass().add("details-line");
-        about.show(
-                Card.section(id, Messages.text("details.test"))
-                        .with(TextLine.muted(Messages.text(why))));
+        about.show(Card.section(id, title).with(TextLine.muted(Messages.text(why))));
         getChildren().setAll(about, line, result);
         model.property().subscribe(this::show);
     }

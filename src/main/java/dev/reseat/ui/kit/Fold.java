@@ -42,9 +42,14 @@ public final class Fold extends VBox {
         link.setAccessibleHelp(Messages.text("fold.closed"));
     }
 
-    /// Creates the one fold of a panel: a row with a chevron, *Details*, and the [#summary] at the right.
+    /// Creates the one fold of a plan or a run.
     public static Fold details(String id, Supplier<Node> content) {
-        Button button = PanelWidgets.button(id, Messages.text("fold.details"), () -> {});
+        return row(id, Messages.text("fold.details"), content);
+    }
+
+    /// Creates a row with a chevron, a title, and the [#summary] at the right.
+    public static Fold row(String id, String title, Supplier<Node> content) {
+        Button button = PanelWidgets.button(id, title, () -> {});
         button.getStyleClass().setAll("fold-button", "strong");
         button.setGraphic(Icon.FORWARD.node(14));
         Fold fold = new Fold(button, content);

@@ -12,6 +12,7 @@ import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.MountSettings;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.DatabaseConnection;
@@ -19,6 +20,7 @@ import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.NextStart;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// A row of the Mounts table: a mount, or a database connection below its engine.
@@ -125,6 +127,11 @@ public record MountRow(
         return assessed.mount();
     }
 
+    /// Returns one of the mount's settings; empty if they are unknown, as for a connection.
+    <T> Optional<T> setting(Function<MountSettings, T> which) {
+        return Optional.ofNullable(mount().settings()).map(which);
+    }
+
     String path() {
         return connection == null ? mount().path().value() : connection.label();
     }
@@ -158,12 +165,7 @@ public record MountRow(
 
     /// The state without the nodes that it is about, for the filter.
     String stateKind() {
-        return switch (assessed.state()) {
-            case MountState.Down _ -> Messages.text("mounts.state.down", 0);
-            case MountState.Differs _ -> Messages.text("mounts.state.differs", 0);
-            case MountState.Unanswered _ -> Messages.text("mounts.state.unknown");
-            default -> stateWord();
-        };
+        return connection == null ? MountBadge.kind(assessed.state()) : "";
     }
 
     String state() {

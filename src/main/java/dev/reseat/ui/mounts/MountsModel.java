@@ -13,18 +13,23 @@ import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountFilter;
 import dev.reseat.ui.text.NodeNames;
 import dev.reseat.ui.text.Notice;
+import dev.reseat.ui.text.SettingsText;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.MountSettings;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// The mounts of the current namespace or of all namespaces, as a table.
@@ -103,7 +108,58 @@ public final class MountsModel {
                                 "mounts.description",
                                 200,
                                 (MountRow r) -> r.mount().description())
-                        .hidden());
+                        .hidden(),
+                Column.code(
+                                "options",
+                                "mounts.options",
+                                160,
+                                (MountRow r) -> SettingsText.options(r.mount()))
+                        .hidden(),
+                ttl("defaultTtl", "mounts.ttl.default", MountSettings::defaultTtl)
+                        .field("default_lease_ttl"),
+                ttl("maxTtl", "mounts.ttl.max", MountSettings::maxTtl).field("max_lease_ttl"),
+                setting(
+                        "replication",
+                        "mounts.replication",
+                        SettingsText::replication,
+                        MountSettings::local),
+                setting(
+                                "sealWrap",
+                                "mounts.sealWrap",
+                                s -> SettingsText.yesOrNo(s.sealWrap()),
+                                MountSettings::sealWrap)
+                        .field("seal_wrap")
+                        .written(r -> r.setting(MountSettings::sealWrap).orElse(null)));
+    }
+
+    private static Column<MountRow> ttl(
+            String id, String key, Function<MountSettings, Duration> ttl) {
+        return setting(id, key, s -> SettingsText.ttl(ttl.apply(s)), s -> !ttl.apply(s).isZero())
+                .ordered(
+                        r -> r.setting(ttl).orElse(Duration.ZERO),
+                        Comparator.<Duration>naturalOrder())
+                .written(r -> r.setting(ttl).map(Duration::toSeconds).orElse(null));
+    }
+
+    /// Creates the hidden column of a setting. Its default is shown, but isn't searched by plain words, which would match every row.
+    ///
+    /// @param set true if it differs from the default
+    private static Column<MountRow> setting(
+            String id,
+            String key,
+            Function<MountSettings, String> words,
+            Predicate<MountSettings> set) {
+        Function<MountRow, String> shown = r -> r.setting(words).orElse("");
+        return Column.words(
+                        id,
+                        key,
+                        120,
+                        (MountRow r) ->
+                                r.setting(s -> set.test(s) ? words.apply(s) : "").orElse(""))
+                .cells(TableCells.words(shown))
+                .filtered(shown, Comparator.naturalOrder())
+                .written(r -> r.setting(words).orElse(null))
+                .hidden();
     }
 
     private static List<View> views() {

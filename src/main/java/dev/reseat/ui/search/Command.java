@@ -11,8 +11,20 @@ import java.util.stream.Collectors;
 /// @param group heading in the shortcut overview
 /// @param keys shortcuts; the first is shown; may be empty
 /// @param doing the action, and whether it is available
+/// @param keywords other words by which the search finds it
 public record Command(
-        String id, String group, Icon icon, String title, List<Shortcut> keys, Doing doing) {
+        String id,
+        String group,
+        Icon icon,
+        String title,
+        List<Shortcut> keys,
+        Doing doing,
+        String keywords) {
+    public Command(
+            String id, String group, Icon icon, String title, List<Shortcut> keys, Doing doing) {
+        this(id, group, icon, title, keys, doing, "");
+    }
+
     /// The action of a command.
     ///
     /// @param possible checked on the FX thread before the command is offered or run

@@ -166,7 +166,13 @@ final class Search {
 
     private Entry item(Command c) {
         return new Entry(
-                commandId(c.id()), c.icon(), c.title(), "", () -> "", c.keyLabel(), c::run);
+                commandId(c.id()),
+                c.icon(),
+                c.title(),
+                c.keywords(),
+                () -> "",
+                c.keyLabel(),
+                c::run);
     }
 
     private Entry item(Section section, SearchItem i) {

@@ -57,6 +57,16 @@ public final class MountBadge {
                 .orElseGet(() -> Messages.text("mounts.state.inOrder"));
     }
 
+    /// Returns the state without the nodes that it is about.
+    public static String kind(MountState state) {
+        return switch (state) {
+            case MountState.Down _ -> Messages.text("mounts.state.down", 0);
+            case MountState.Differs _ -> Messages.text("mounts.state.differs", 0);
+            case MountState.Unanswered _ -> Messages.text("mounts.state.unknown");
+            default -> word(state);
+        };
+    }
+
     private static Optional<BadgeText> badge(String word, Tone tone, String why) {
         return Optional.of(new BadgeText(word, tone, LocalTimes.in(why)));
     }

@@ -86,7 +86,11 @@ final class Commands {
         for (Screen place : Screen.values()) {
             String title = Messages.text("palette.go", place.label());
             Doing go = connected(() -> model.go(place));
-            add("go." + place.id(), place.icon(), title, go, "Alt+" + number);
+            List<Shortcut> keys = List.of(new Shortcut("Alt+" + number));
+            String keywords = place == Screen.PLUGINS ? Messages.text("plugins.keywords") : "";
+            commands.add(
+                    new Command(
+                            "go." + place.id(), group, place.icon(), title, keys, go, keywords));
             number++;
         }
         Doing all = connected(() -> choose(model::toggleAllNamespaces));

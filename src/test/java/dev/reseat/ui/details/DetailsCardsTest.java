@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.Example;
 import dev.reseat.fakes.OddEntries;
 import dev.reseat.fakes.PastRun;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.SampleNodes;
+import dev.reseat.fakes.SampleSettings;
 import dev.reseat.fakes.TroubledCluster;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
@@ -15,7 +17,10 @@ import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.SealStatus;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
@@ -27,7 +32,9 @@ import dev.reseat.vault.snapshot.NodeReports;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +61,18 @@ class DetailsCardsTest extends DetailsSetup {
 
     private List<Card> cards(ClusterSnapshot snapshot, DetailsTarget target) {
         return cards(snapshot, target, NodeReports.NONE);
+    }
+
+    /// The fold that says why a mount runs its version.
+    private String reasons(ClusterSnapshot snapshot, DetailsTarget target) {
+        DetailsInput input =
+                new DetailsInput(
+                        target,
+                        Assessment.of(snapshot),
+                        NodeReports.NONE,
+                        Optional.empty(),
+                        SampleCluster.READ);
+        return input.content().folded(panel).getLast().text();
     }
 
     private String first(ClusterSnapshot snapshot, DetailsTarget target) {
@@ -122,17 +141,19 @@ class DetailsCardsTest extends DetailsSetup {
                 ! Reload on bao-3…\
                 """,
                 said(cards.getFirst()));
-        assertEquals("5 as expected, 1 unknown", cards.get(1).lines().getFirst().text());
+
         assertEquals(
                 """
-                ON THE NODES
+                NODES
                 bao-3: doesn’t respond
                 bao-4: unknown: no answer within 10 s
                 3 others: v0.9.2
                 - Refresh\
                 """,
                 card(cards, "details-nodes"));
-        assertEquals("details-facts", cards.getLast().id(), "facts last");
+        assertEquals(
+                List.of("details-why", "details-nodes", "details-facts"),
+                cards.stream().map(Card::id).toList());
     }
 
     @Test
@@ -144,7 +165,7 @@ class DetailsCardsTest extends DetailsSetup {
         }
         assertEquals(
                 """
-                ON THE NODES
+                NODES
                 bao-0: v0.9.2
                 4 others: standbys of this server don’t run plugins
                 - Refresh\
@@ -217,14 +238,78 @@ class DetailsCardsTest extends DetailsSetup {
                 What a reload would start is unknown: the catalog can’t be read: the token lacks read on \
                 sys/plugins/catalog. Ask for a policy with read on sys/plugins/catalog.\
                 """,
-                first(SampleCluster.denied(), mount("acme/")));
+                reasons(SampleCluster.denied(), mount("acme/"))
+                        .lines()
+                        .limit(2)
+                        .collect(Collectors.joining("\n")));
     }
 
     @Test
-    void aMountInOrderNeedsOneSentence() {
+    void aHealthyMountBeginsWithItsFacts() {
         assertEquals(
-                "It runs v0.9.2, as configured, so it needs no reload.",
+                """
+                Build agents
+                Plugin: corp-sso
+                Version: v0.9.2
+                sha256: %s
+                Accessor: auth_corp-sso_bfe6
+                Namespace: team-payments\
+                """
+                        .formatted(SampleCluster.CORP_NEW.sha256()),
                 first(SampleCluster.full(), CORP_CI));
+        assertTrue(
+                reasons(SampleCluster.full(), CORP_CI)
+                        .startsWith(
+                                "Why this version?\nIt runs v0.9.2, as configured, so it needs no reload."));
+    }
+
+    @Test
+    void seldomUsedSettingsAppearOnlyIfTheyAreSet() {
+        Mount kv = Example.mount("secret/", "kv", "", Example.build("v2.7.2+builtin.bao"));
+
+        assertEquals(
+                """
+                SETTINGS
+                Options: version=1
+                Default TTL: system default
+                Max TTL: system default
+                Replication: replicated
+                Seal wrap: no\
+                """,
+                MountCards.settings(kv.with(SampleSettings.usual(Map.of()))).text());
+        assertEquals(
+                """
+                SETTINGS
+                Options: region=eu version=2
+                Default TTL: 1 h 30 min
+                Max TTL: 768 h
+                Replication: local
+                Seal wrap: yes
+                Force no cache: yes
+                External entropy access: yes\
+                """,
+                MountCards.settings(
+                                kv.with(
+                                        SampleSettings.tuned(
+                                                Map.of("version", "2", "region", "eu"))))
+                        .text());
+        assertTrue(MountCards.settings(kv).empty(), "unknown settings aren't the defaults");
+    }
+
+    @Test
+    void aVersionNamesItsFileIfTheTokenMayReadIt() {
+        ClusterSnapshot full = SampleCluster.full();
+        Catalog catalog = full.catalog().known().orElseThrow();
+        Plugin newest = catalog.versions(PluginType.AUTH, "corp-sso").getFirst();
+        List<Card> cards =
+                cards(
+                        full.withCatalog(
+                                Example.known(
+                                        catalog.with(Map.of(newest, "corp-sso-0.9.2"), Set.of()))),
+                        CORP_SSO);
+
+        assertTrue(card(cards, "details-version-0").contains("File: corp-sso-0.9.2"));
+        assertFalse(card(cards, "details-version-1").contains("File"));
     }
 
     @Test
@@ -240,9 +325,12 @@ class DetailsCardsTest extends DetailsSetup {
 
     @Test
     void ofAPartOfTheServerNothingElseWasChecked() {
-        List<Card> cards = cards(SampleCluster.full(), mount("sys/"));
-        assertEquals("Why is it never reloaded?", cards.getFirst().title());
-        assertEquals("", card(cards, "details-checked"));
+        assertEquals(
+                """
+                Why is it never reloaded?
+                It is part of the server itself, which a reload doesn’t restart. It changes when the server is upgraded.\
+                """,
+                reasons(SampleCluster.full(), mount("sys/")));
     }
 
     @Test

@@ -17,6 +17,7 @@ import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DetailsModelTest extends DetailsSetup {
@@ -68,10 +69,12 @@ class DetailsModelTest extends DetailsSetup {
         snapshots.publish(SampleCluster.full());
         MountFacts corp = open(CORP, MountFacts.class);
         assertEquals("needs reload", corp.badge().word());
-        assertEquals("v0.9.1", fact(corp.facts(), "running"));
-        assertEquals(SampleCluster.CORP_OLD.sha256(), fact(corp.facts(), "sha256"));
-        assertEquals("v0.9.2", fact(corp.facts(), "next"));
-        assertEquals("team-payments", fact(corp.facts(), "namespace"));
+        List<Fact> facts =
+                MountCards.identity(corp.assessed(), model.panel(), Optional.empty()).facts();
+        assertEquals("v0.9.1", fact(facts, "running"));
+        assertEquals(SampleCluster.CORP_OLD.sha256(), fact(facts, "sha256"));
+        assertEquals("v0.9.2", fact(facts, "next"));
+        assertEquals("team-payments", fact(facts, "namespace"));
         assertEquals(List.of(MountPath.auth("corp-partners")), corp.sharing());
     }
 

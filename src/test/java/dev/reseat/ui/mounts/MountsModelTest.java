@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.SampleCluster;
+import dev.reseat.fakes.SampleSettings;
 import dev.reseat.fakes.SpreadCluster;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Preferences;
@@ -19,10 +20,13 @@ import dev.reseat.ui.table.RowCheckboxes;
 import dev.reseat.ui.table.TableModel;
 import dev.reseat.ui.text.MountFilter;
 import dev.reseat.ui.text.Tone;
+import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.MountSettings;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -66,6 +70,38 @@ class MountsModelTest {
         model.table().data().facetProperty().set(MountFilter.UNKNOWN.place());
 
         assertTrue(paths().contains("auth/corp/"), paths()::toString);
+    }
+
+    /// A kv engine that was enabled without options has version 1 too.
+    @Test
+    void theFilterFindsEveryKvOfVersionOne() {
+        shown(
+                SampleCluster.full()
+                        .withSecrets(
+                                Example.known(
+                                        List.of(
+                                                kv(
+                                                        "new/",
+                                                        SampleSettings.tuned(
+                                                                Map.of("version", "2"))),
+                                                kv(
+                                                        "old/",
+                                                        SampleSettings.usual(
+                                                                Map.of("version", "1"))),
+                                                kv("plain/", SampleSettings.usual(Map.of()))))));
+
+        model.table().data().filterProperty().set("options:version=1");
+        assertEquals(List.of("old/", "plain/"), paths());
+        model.table().data().filterProperty().set("sealwrap:no");
+        assertEquals(List.of("old/", "plain/"), paths());
+        model.table().data().filterProperty().set("replication:local");
+        assertEquals(List.of("new/"), paths());
+        model.table().data().filterProperty().set("system default");
+        assertEquals(List.of(), paths(), "defaults would match nearly every row");
+    }
+
+    private static Mount kv(String path, MountSettings settings) {
+        return Example.mount(path, "kv", "", Example.build("v2.7.2+builtin.bao")).with(settings);
     }
 
     @Test

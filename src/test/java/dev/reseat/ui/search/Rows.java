@@ -22,7 +22,7 @@ public final class Rows {
                 .toList();
     }
 
-    static Entry entry(PaletteModel model, int at) {
+    public static Entry entry(PaletteModel model, int at) {
         return found(model).stream()
                 .filter(Entry.class::isInstance)
                 .map(Entry.class::cast)

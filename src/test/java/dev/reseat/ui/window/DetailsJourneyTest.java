@@ -133,7 +133,7 @@ class DetailsJourneyTest {
     @Test
     void theServersOwnWordsAreLookedThroughByKeyboard() {
         open(1200);
-        fire("#details-raw-ask");
+        fire("#details-raw-fold");
         until(() -> robot.lookup("#details-raw-search").query().isVisible());
         robot.interact(() -> robot.lookup("#details-raw-search").query().requestFocus());
         robot.write("CORP");

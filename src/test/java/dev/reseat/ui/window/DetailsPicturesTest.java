@@ -102,7 +102,10 @@ class DetailsPicturesTest {
                         "Reading this path may create credentials or a token."),
                 picture(
                         "details-unnamed",
-                        w -> w.show(OddEntries.snapshot()).open(mount("legacy/")),
+                        w ->
+                                w.show(OddEntries.snapshot())
+                                        .open(mount("legacy/"))
+                                        .press("#details-checked-fold"),
                         "It is an external plugin"),
                 small(
                         "details-maybe-used",
@@ -162,7 +165,10 @@ class DetailsPicturesTest {
                         "There is no mount at auth/was-here/"),
                 picture(
                         "details-denied",
-                        w -> w.show(SampleCluster.denied()).open(mount("acme/")),
+                        w ->
+                                w.show(SampleCluster.denied())
+                                        .open(mount("acme/"))
+                                        .press("#details-checked-fold"),
                         "What a reload would start is unknown"),
                 picture(
                         "details-many-nodes",
@@ -187,6 +193,7 @@ class DetailsPicturesTest {
     private static SampleWindow tested(SampleWindow window, String path) {
         window.cluster.testing((_, _) -> new TestResult.Works(List.of("max_ttl"), 0));
         return window.open(mount("auth/corp/"))
+                .press("#details-test-fold")
                 .write("#details-test-path", path)
                 .press("#details-test-try");
     }
@@ -208,6 +215,6 @@ class DetailsPicturesTest {
                                 "GET /v1/sys/mounts/auth/corp",
                                 new Part.Known<>(json, SampleCluster.READ),
                                 List.of())));
-        return window.open(target).press("#details-raw-ask");
+        return window.open(target).press("#details-raw-fold");
     }
 }

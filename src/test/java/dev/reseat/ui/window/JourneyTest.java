@@ -71,7 +71,7 @@ class JourneyTest {
         robot.interact(() -> table.getSelectionModel().clearAndSelect(2));
         Object before = selected(table);
         // as the header does; the headless platform doesn't know clicks on it
-        robot.interact(() -> sortByLast(table));
+        robot.interact(() -> sortByDescription(table));
         until(() -> table.getSelectionModel().getSelectedIndex() != 2);
         assertEquals(before, selected(table));
         robot.type(KeyCode.F5);
@@ -80,8 +80,9 @@ class JourneyTest {
         assertEquals(1, table.getSelectionModel().getSelectedItems().size());
     }
 
-    private static <R> void sortByLast(TableView<R> table) {
-        table.getSortOrder().add(table.getColumns().getLast());
+    private static <R> void sortByDescription(TableView<R> table) {
+        table.getSortOrder()
+                .addAll(table.getColumns().filtered(c -> "Description".equals(c.getText())));
     }
 
     private static Object selected(TableView<?> table) {

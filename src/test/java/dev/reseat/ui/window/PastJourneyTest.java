@@ -183,7 +183,7 @@ class PastJourneyTest {
         // the end of a run closes the details to show its verdict
         until(() -> made.model().detailsHistory().openedProperty().get().isEmpty());
         robot.interact(() -> made.model().detailsHistory().open(corp));
-        until(() -> robot.lookup("verified · auth/corp/ alone").tryQuery().isPresent());
+        until(() -> robot.lookup("verified").tryQuery().isPresent());
     }
 
     @Test
@@ -215,7 +215,7 @@ class PastJourneyTest {
         robot.interact(() -> robot.lookup("#details-run-" + ID).query().requestFocus());
         past.run(0, "of another", "verified", "It runs.");
         robot.interact(() -> made.model().refresh());
-        until(() -> robot.lookup("verified · of another").tryQuery().isPresent());
+        until(() -> robot.lookup("verified").tryQuery().isPresent());
         assertTrue(robot.focused("#details-run-" + ID));
     }
 }

@@ -116,6 +116,7 @@ class SilencePicturesTest {
                                     (_, _) -> new TestResult.Works(List.of("max_ttl"), 0));
                             w.choose(List.of(corp))
                                     .open(new DetailsTarget.OfMount(corp))
+                                    .press("#details-test-fold")
                                     .write("#details-test-path", "auth/corp/config")
                                     .press("#details-test-try");
                             assertEquals(

@@ -73,6 +73,10 @@ public record Card(
         return new Card(id, look, tone, title, all, facts, actions);
     }
 
+    public Card titled(String newTitle) {
+        return new Card(id, look, tone, newTitle, lines, facts, actions);
+    }
+
     public Card with(List<Fact> newFacts) {
         return new Card(id, look, tone, title, lines, newFacts, actions);
     }

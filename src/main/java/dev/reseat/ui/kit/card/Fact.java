@@ -13,8 +13,9 @@ import java.util.stream.Stream;
 /// @param value as the server writes it
 /// @param source where it comes from, as a sentence; empty for data that every refresh reads
 /// @param words true if the value is a word of the program, not a name or a version
-/// @param state color of a state; empty for a fact. A fact without links has a button that copies it.
+/// @param state color of a state; empty for a fact. A fact has a button that copies it.
 /// @param links the link that says the name or the value takes its place; others stand at the right
+/// @param letters how many letters of the value are shown; tooltip and copy have all
 public record Fact(
         String id,
         String name,
@@ -22,9 +23,21 @@ public record Fact(
         String source,
         boolean words,
         Optional<Tone> state,
-        List<Action> links) {
+        List<Action> links,
+        int letters) {
     public Fact {
         links = List.copyOf(links);
+    }
+
+    public Fact(
+            String id,
+            String name,
+            String value,
+            String source,
+            boolean words,
+            Optional<Tone> state,
+            List<Action> links) {
+        this(id, name, value, source, words, state, links, value.length());
     }
 
     public Fact(String id, String name, String value) {
@@ -47,13 +60,23 @@ public record Fact(
 
     public Fact with(Action... more) {
         List<Action> all = Stream.concat(links.stream(), Stream.of(more)).toList();
-        return new Fact(id, name, value, source, words, state, all);
+        return new Fact(id, name, value, source, words, state, all, letters);
+    }
+
+    /// Returns the fact with only the beginning of its value in sight, as is enough for a checksum.
+    public Fact abbreviated(int most) {
+        return new Fact(
+                id, name, value, source, words, state, links, Math.min(most, value.length()));
+    }
+
+    String shownValue() {
+        return letters < value.length() ? value.substring(0, letters) + "…" : value;
     }
 
     /// Keeps the value whole, because a button copies it.
     Fact shortened(NodeNames names) {
         List<Action> shown = links.stream().map(a -> a.shortened(names)).toList();
-        return new Fact(id, names.shorten(name), value, source, words, state, shown);
+        return new Fact(id, names.shorten(name), value, source, words, state, shown, letters);
     }
 
     /// Returns name and value for the clipboard and screen readers.

@@ -52,12 +52,13 @@ final class FactList extends VBox {
             boolean prose = fact.value().contains(" ");
             Label value =
                     PanelWidgets.words(
-                            fact.value(),
+                            fact.shownValue(),
                             "fact-value",
                             prose || fact.words() ? "plain" : "code",
                             fact.state().map(Tone::styleClass).orElse("fact-plain"));
             Visibility.show(value, !fact.value().isEmpty());
-            PanelWidgets.explain(value, fact.source());
+            PanelWidgets.explain(
+                    value, fact.shownValue().equals(fact.value()) ? fact.source() : fact.value());
             HBox state = PanelWidgets.row("fact-state", value);
             fact.state().ifPresent(tone -> state.getChildren().addFirst(PanelWidgets.dot(tone)));
             Labeled left = PanelWidgets.words(fact.name(), "muted");
@@ -75,7 +76,7 @@ final class FactList extends VBox {
                     getChildren().add(control);
                 }
             }
-            if (fact.state().isEmpty() && fact.links().isEmpty()) {
+            if (fact.state().isEmpty() && !fact.value().isEmpty()) {
                 Button copy = copying.button(fact.id(), Messages.text("card.copy"), fact::value);
                 copy.setAccessibleText(fact.text());
                 copy.setAccessibleHelp(fact.source());
