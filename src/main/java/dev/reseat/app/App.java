@@ -4,6 +4,7 @@ import dev.reseat.app.files.PreferencesFile;
 import dev.reseat.app.files.ReportFile;
 import dev.reseat.app.files.SeenClusters;
 import dev.reseat.app.files.TemporaryMountsFile;
+import dev.reseat.app.system.GnomeColorScheme;
 import dev.reseat.app.system.SystemClock;
 import dev.reseat.client.HttpSignIn;
 import dev.reseat.client.http.EnvironmentProxies;
@@ -74,6 +75,7 @@ final class App implements AutoCloseable {
     private final Keychain keychain;
     private final Tunnels tunnels;
     private final SeenClusters seen;
+    private final GnomeColorScheme gnome;
     private final OpenWindows shared = new Opener();
     private final AppWindow first;
 
@@ -91,6 +93,7 @@ final class App implements AutoCloseable {
         this.marks = marks;
         tunnels = user.tunnels();
         keychain = user.keychain();
+        gnome = GnomeColorScheme.of(user.variables());
         Directories folders = user.folders();
         List<String> trouble = new ArrayList<>(user.defaults().trouble());
         Background io = opened(new Background());
@@ -249,6 +252,11 @@ final class App implements AutoCloseable {
                     if (focused && windows.remove(owner)) {
                         windows.add(owner);
                         refreshOffer(this::offerAll);
+                        threads.ask(
+                                gnome::prefersDark,
+                                dark ->
+                                        windows.forEach(
+                                                w -> w.model().darkDesktopProperty().set(dark)));
                     }
                 });
         Stream.of(

@@ -39,7 +39,11 @@ final class Window {
 
     Window(WindowModel model, int width, int height) {
         this.model = model;
-        look = new Appearance(model.themeProperty(), model.textPercentProperty());
+        look =
+                new Appearance(
+                        model.themeProperty(),
+                        model.textPercentProperty(),
+                        model.darkDesktopProperty());
         first = new StartupPlaceholder(look.isDark());
         scene = first.scene(width, height);
         model.connectionProperty()

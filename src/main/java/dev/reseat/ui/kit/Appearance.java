@@ -11,6 +11,7 @@ import javafx.application.ConditionalFeature;
 import javafx.application.Platform;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.value.ChangeListener;
+import javafx.beans.value.ObservableBooleanValue;
 import javafx.beans.value.WeakChangeListener;
 import javafx.scene.Scene;
 
@@ -20,10 +21,16 @@ public final class Appearance {
 
     private final ObjectProperty<Theme> theme;
     private final ObjectProperty<Integer> percent;
+    private final ObservableBooleanValue darkDesktop;
 
     /// @param theme followed while it changes
     /// @param percent text size in percent of the default, 80 to 200; followed while it changes
-    public Appearance(ObjectProperty<Theme> theme, ObjectProperty<Integer> percent) {
+    /// @param darkDesktop see [Theme#isDark]; followed while it changes
+    public Appearance(
+            ObjectProperty<Theme> theme,
+            ObjectProperty<Integer> percent,
+            ObservableBooleanValue darkDesktop) {
+        this.darkDesktop = darkDesktop;
         this.theme = theme;
         this.percent = percent;
     }
@@ -35,6 +42,7 @@ public final class Appearance {
         apply(scene);
         theme.addListener((_, _, _) -> apply(scene));
         percent.addListener((_, _, _) -> apply(scene));
+        darkDesktop.addListener((_, _, _) -> apply(scene));
         ChangeListener<ColorScheme> system = (_, _, _) -> apply(scene);
         // only the scene holds the listener strongly, because the toolkit's preferences outlive it
         scene.getProperties().put(Appearance.class, system);
@@ -61,11 +69,7 @@ public final class Appearance {
     }
 
     public boolean isDark() {
-        return switch (theme.get()) {
-            case LIGHT -> false;
-            case DARK -> true;
-            case SYSTEM -> Platform.getPreferences().getColorScheme() == ColorScheme.DARK;
-        };
+        return theme.get().isDark(darkDesktop.get());
     }
 
     /// A stylesheet of one rule as a data URL. It sets the user's text size, on which all other sizes depend.

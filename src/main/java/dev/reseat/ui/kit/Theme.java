@@ -27,9 +27,19 @@ public enum Theme {
         return icon;
     }
 
+    /// @param darkDesktop true if the desktop asks for dark windows in a way that the toolkit doesn't see
+    boolean isDark(boolean darkDesktop) {
+        return switch (this) {
+            case LIGHT -> false;
+            case DARK -> true;
+            case SYSTEM ->
+                    darkDesktop || Platform.getPreferences().getColorScheme() == ColorScheme.DARK;
+        };
+    }
+
     /// The next theme for a button. Its first click away from the system's theme changes the colors.
-    public Theme next() {
-        boolean dark = Platform.getPreferences().getColorScheme() == ColorScheme.DARK;
+    public Theme next(boolean darkDesktop) {
+        boolean dark = SYSTEM.isDark(darkDesktop);
         List<Theme> order = dark ? List.of(SYSTEM, LIGHT, DARK) : List.of(SYSTEM, DARK, LIGHT);
         return order.get((order.indexOf(this) + 1) % order.size());
     }

@@ -109,7 +109,9 @@ final class StatusLine extends HBox {
         Button button = new Button();
         button.setId("window-theme");
         button.getStyleClass().add("icon-button");
-        button.setOnAction(_ -> model.themeProperty().set(model.themeProperty().get().next()));
+        button.setOnAction(_ ->
+                model.themeProperty()
+                        .set(model.themeProperty().get().next(model.darkDesktopProperty().get())));
         model.themeProperty()
                 .subscribe(theme -> {
                     button.setGraphic(theme.icon().node(14));

@@ -31,9 +31,11 @@ import java.time.Clock;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 
 /// The window's state without its scene graph: connection, current screen and the models of all screens.
@@ -60,8 +62,10 @@ public final class WindowModel {
     private final SignOut signOut = new SignOut(this);
     private final ObjectProperty<Screen> screen = new SimpleObjectProperty<>(Screen.BOARD);
     private final ObjectProperty<Theme> theme = new SimpleObjectProperty<>(Theme.SYSTEM);
+    private final BooleanProperty darkDesktop = new SimpleBooleanProperty();
     private final ObjectProperty<Integer> textPercent = new SimpleObjectProperty<>(100);
     private Predicate<Runnable> mayLeave = _ -> true;
+    private Consumer<Screen> goneTo = _ -> {};
     private Consumer<DetailsTarget> moveCursor = _ -> {};
 
     /// @param offer connection defaults from the user's environment
@@ -249,6 +253,7 @@ public final class WindowModel {
     /// Shares theme and text size with another window, because they are stored once for all windows.
     public void shareAppearance(WindowModel other) {
         theme.bindBidirectional(other.theme);
+        darkDesktop.set(other.darkDesktop.get());
         textPercent.bindBidirectional(other.textPercent);
     }
 
@@ -292,6 +297,12 @@ public final class WindowModel {
 
     public void go(Screen next) {
         screen.set(next);
+        goneTo.accept(next);
+    }
+
+    /// Sets what follows each choice of a screen, also of the one that is shown.
+    void whenGoneTo(Consumer<Screen> action) {
+        goneTo = action;
     }
 
     /// Shows the mounts that match a filter on the board. Includes other namespaces if some are only there.
@@ -338,6 +349,11 @@ public final class WindowModel {
     }
 
     /// The color theme. The application stores it.
+    /// True if the desktop asks for dark windows in a way that the toolkit doesn't see.
+    public BooleanProperty darkDesktopProperty() {
+        return darkDesktop;
+    }
+
     public ObjectProperty<Theme> themeProperty() {
         return theme;
     }

@@ -58,7 +58,11 @@ class FirstFrameTest {
         Toolkit.run(() -> {
             WindowModel model = model(theme);
             model.textPercentProperty().set(percent);
-            Appearance look = new Appearance(model.themeProperty(), model.textPercentProperty());
+            Appearance look =
+                    new Appearance(
+                            model.themeProperty(),
+                            model.textPercentProperty(),
+                            model.darkDesktopProperty());
             StartupPlaceholder first = new StartupPlaceholder(look.isDark());
             Scene scene = first.scene(width, height);
             WritableImage before = scene.snapshot(null);
@@ -100,8 +104,11 @@ class FirstFrameTest {
         Stage stage = Toolkit.stage();
         WindowModel model = Toolkit.on(() -> model(theme));
         Appearance look =
-                Toolkit.on(
-                        () -> new Appearance(model.themeProperty(), model.textPercentProperty()));
+                Toolkit.on(() ->
+                        new Appearance(
+                                model.themeProperty(),
+                                model.textPercentProperty(),
+                                model.darkDesktopProperty()));
         StartupPlaceholder first = Toolkit.on(() -> new StartupPlaceholder(look.isDark()));
         robot.interact(() -> {
             stage.setScene(first.scene(1000, 700));

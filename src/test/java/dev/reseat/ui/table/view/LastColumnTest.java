@@ -19,6 +19,7 @@ import dev.reseat.ui.window.fixtures.Toolkit;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Orientation;
 import javafx.scene.Node;
@@ -108,7 +109,8 @@ class LastColumnTest {
             table.getItems().setAll("a", "b");
             ObjectProperty<Theme> theme = new SimpleObjectProperty<>(Theme.LIGHT);
             Scene scene = new Scene(table, 400, 200);
-            new Appearance(theme, new SimpleObjectProperty<>(100)).applyTo(scene);
+            new Appearance(theme, new SimpleObjectProperty<>(100), new SimpleBooleanProperty())
+                    .applyTo(scene);
             scene.snapshot(null);
             theme.set(Theme.DARK);
             scene.snapshot(null);
