@@ -143,7 +143,7 @@ public final class NodesModel {
 
     private List<NodeRow> rows(Assessment from) {
         Instant now = clock.instant();
-        List<Node> nodes = from.snapshot().nodes().known().orElse(List.of());
+        List<Node> nodes = NodeNames.inOrder(from);
         CommonAddress common =
                 CommonAddress.of(nodes.stream().map(n -> n.published().value()).toList());
         NodeNames names = NodeNames.of(Optional.of(from));

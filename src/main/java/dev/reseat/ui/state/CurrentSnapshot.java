@@ -29,6 +29,7 @@ public final class CurrentSnapshot {
     private final LatestOnlyWorker<Taken> recalling;
     private volatile History history = new History(-1, _ -> FailedReloads.NONE);
     private FailedReloads failures = FailedReloads.NONE;
+    private boolean nodesOutdated;
 
     /// The source of the failed reloads of one connection.
     private record History(
@@ -91,11 +92,15 @@ public final class CurrentSnapshot {
             // the worker skips `clear()` if the next connection's first snapshot follows at once
             before = new Taken(taken.connectionNumber(), Optional.empty());
             failures = FailedReloads.NONE;
+            nodesOutdated = false;
             show(Optional.empty());
         }
         taken.snapshot()
                 .ifPresent(s -> {
                     ClusterSnapshot now = before.snapshot().map(b -> carried(b, s)).orElse(s);
+                    if (!(s.nodes() instanceof Part.Awaited<?>)) {
+                        nodesOutdated = s.nodes().known().isEmpty();
+                    }
                     before = new Taken(taken.connectionNumber(), Optional.of(now));
                     show(Optional.of(Assessment.after(assessed, now)));
                     recalling.ask(before);
@@ -120,7 +125,8 @@ public final class CurrentSnapshot {
 
     private void show(Optional<Assessment> read) {
         assessed = read;
-        Optional<Assessment> assessment = read.map(a -> a.with(failures));
+        Optional<Assessment> assessment =
+                read.map(a -> nodesOutdated ? a.withOutdatedNodes() : a).map(a -> a.with(failures));
         followers.forEach(f -> f.accept(assessment));
         shown.publish(assessment);
     }

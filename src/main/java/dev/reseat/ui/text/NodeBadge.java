@@ -24,6 +24,12 @@ public final class NodeBadge {
 
     /// Returns the badge for the most serious problem: the node's own, then mounts that are down there, differ or are unknown.
     public static BadgeText of(Node node, Assessment assessment) {
+        if (assessment.nodesOutdated()) {
+            return new BadgeText(
+                    Messages.text("mounts.state.unknown"),
+                    Tone.NEUTRAL,
+                    Messages.text("node.outdated.why"));
+        }
         BadgeText own = of(node);
         NodeMounts mounts = assessment.at(node);
         if (own.tone() == Tone.NEUTRAL && assessment.snapshot().absent(node)) {

@@ -2,6 +2,7 @@ package dev.reseat.ui.text;
 
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Node;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -21,6 +22,21 @@ public record NodeNames(List<String> hosts, String domain) {
     /// Matches a host name that is no part of a URL, a path or a login, and has no port.
     private static final Pattern HOST =
             Pattern.compile("(?<![\\w./@-])[\\w-]++(?:\\.[\\w-]++)++(?!/|:\\d)");
+
+    private static final Pattern NUMBER = Pattern.compile("\\d+");
+
+    /// Lists the nodes by name, `bao-2` before `bao-10`. A failover then moves none of them on the screen.
+    public static List<Node> inOrder(Assessment cluster) {
+        return cluster.snapshot().nodes().known().orElse(List.of()).stream()
+                .sorted(Comparator.comparing(node -> sortKey(node.name())))
+                .toList();
+    }
+
+    /// Puts the length of each number before it.
+    private static String sortKey(String name) {
+        return NUMBER.matcher(name)
+                .replaceAll(number -> "%03d%s".formatted(number.group().length(), number.group()));
+    }
 
     public static NodeNames of(Optional<Assessment> cluster) {
         List<Node> nodes = cluster.flatMap(a -> a.snapshot().nodes().known()).orElse(List.of());

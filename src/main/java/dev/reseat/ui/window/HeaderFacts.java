@@ -5,6 +5,7 @@ import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Durations;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeBadge;
+import dev.reseat.ui.text.NodeNames;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.address.ContextName;
 import dev.reseat.vault.address.Tunnel;
@@ -53,7 +54,7 @@ record HeaderFacts(
             boolean refused,
             Instant now) {
         ClusterSnapshot snapshot = assessment.snapshot();
-        List<Node> nodes = snapshot.nodes().known().orElse(List.of());
+        List<Node> nodes = NodeNames.inOrder(assessment);
         List<BadgeText> lamps = nodes.stream().map(n -> lamp(n, assessment)).toList();
         long trouble = lamps.stream().filter(BadgeText::bad).count();
         String count = Messages.text("shell.nodes", nodes.size(), trouble);

@@ -46,6 +46,7 @@ public final class Assessment {
     private final FailedReloads failures;
     private final Map<MountLocation, List<FailedReload>> failuresByMount;
     private final int failed;
+    private final boolean nodesOutdated;
 
     /// The same without the failures; null if this has none.
     private final @Nullable Assessment shown;
@@ -154,7 +155,7 @@ public final class Assessment {
             Optional<AllNamespaces> all,
             Map<MountLocation, List<String>> down,
             Map<MountLocation, Unanswered> open) {
-        this(snapshot, mounts, all, down, open, FailedReloads.NONE, null);
+        this(snapshot, mounts, all, down, open, FailedReloads.NONE, null, false);
     }
 
     private Assessment(
@@ -164,7 +165,9 @@ public final class Assessment {
             Map<MountLocation, List<String>> down,
             Map<MountLocation, Unanswered> open,
             FailedReloads failures,
-            @Nullable Assessment shown) {
+            @Nullable Assessment shown,
+            boolean nodesOutdated) {
+        this.nodesOutdated = nodesOutdated;
         this.failures = failures;
         this.shown = shown;
         this.failuresByMount =
@@ -261,7 +264,15 @@ public final class Assessment {
                 }
             }
         }
-        return new Assessment(snapshot, every, Optional.of(read), nodes.down(), nodes.unanswered());
+        return new Assessment(
+                snapshot,
+                every,
+                Optional.of(read),
+                nodes.down(),
+                nodes.unanswered(),
+                FailedReloads.NONE,
+                null,
+                nodesOutdated);
     }
 
     /// The same with what a reload has found out since. Linear in the number of mounts.
@@ -290,7 +301,10 @@ public final class Assessment {
                         .toList(),
                 all,
                 everyDown,
-                open);
+                open,
+                FailedReloads.NONE,
+                null,
+                nodesOutdated);
     }
 
     /// The same with what the history knows, instead of what it knew before. Linear in the number of mounts.
@@ -307,7 +321,8 @@ public final class Assessment {
                                 plain.downUnlisted,
                                 plain.unanswered,
                                 known,
-                                plain);
+                                plain,
+                                nodesOutdated);
     }
 
     /// The same with only what the cluster itself shows.
@@ -377,6 +392,25 @@ public final class Assessment {
     /// Counts the mounts whose failure stands and that aren't down, also in the namespaces below.
     public int failed() {
         return failed;
+    }
+
+    /// The same without the history, after an attempt to read the nodes has failed. Linear in the number of mounts.
+    public Assessment withOutdatedNodes() {
+        Assessment plain = withoutHistory();
+        return new Assessment(
+                snapshot,
+                plain.mounts,
+                all,
+                plain.downUnlisted,
+                plain.unanswered,
+                FailedReloads.NONE,
+                null,
+                true);
+    }
+
+    /// Returns true if the snapshot's nodes are from an earlier reading, because the last one has failed.
+    public boolean nodesOutdated() {
+        return nodesOutdated;
     }
 
     /// Assesses a snapshot. Reuses the earlier results if catalog, mounts and nodes are unchanged.

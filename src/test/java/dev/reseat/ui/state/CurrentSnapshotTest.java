@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.QueuedTasks;
 import dev.reseat.fakes.SampleCluster;
+import dev.reseat.fakes.SampleNodes;
+import dev.reseat.ui.text.NodeBadge;
+import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
@@ -14,6 +17,8 @@ import dev.reseat.vault.snapshot.Replication;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class CurrentSnapshotTest {
@@ -38,6 +43,32 @@ class CurrentSnapshotTest {
         snapshots.publish(SampleCluster.full());
         snapshots.publish(SampleCluster.denied());
         assertInstanceOf(Part.Unreadable.class, shown().auths());
+    }
+
+    @Test
+    void nodesAreGrayFromAFailedReadingUntilTheNextGoodOne() {
+        ClusterSnapshot good = SampleCluster.reachable();
+        snapshots.publish(good);
+        assertTrue(lamps().contains(Tone.SUCCESS));
+
+        snapshots.publish(
+                SampleCluster.awaited()
+                        .withNodes(
+                                new Part.Unreadable<>(
+                                        SampleNodes.node(4).failure().orElseThrow())));
+        assertEquals(Set.of(Tone.NEUTRAL), lamps());
+        snapshots.publish(SampleCluster.awaited().withNodes(new Part.Awaited<>()));
+        assertEquals(Set.of(Tone.NEUTRAL), lamps(), "another try is no answer");
+
+        snapshots.publish(good);
+        assertTrue(lamps().contains(Tone.SUCCESS));
+    }
+
+    private Set<Tone> lamps() {
+        Assessment now = snapshots.shownProperty().get().orElseThrow();
+        return shown().nodes().known().orElseThrow().stream()
+                .map(node -> NodeBadge.of(node, now).tone())
+                .collect(Collectors.toSet());
     }
 
     @Test

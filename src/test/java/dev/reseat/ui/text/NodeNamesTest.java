@@ -2,6 +2,11 @@ package dev.reseat.ui.text;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.SampleCluster;
+import dev.reseat.fakes.SampleNodes;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Node;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -49,5 +54,19 @@ class NodeNamesTest {
                 "lb.eu.example.com, old-bao-1.eu.example.com, https://bao-1.eu.example.com, bao-1.eu.example.com:8200, me@bao-1.eu.example.com, bao-1.eu.example.com/, bao-1.eu.example.com.au";
         assertEquals(text, NAMES.shorten(text));
         assertEquals("", NAMES.wholeIn(text));
+    }
+
+    @Test
+    void nodesAreInTheOrderOfTheirNamesWhicheverIsActive() {
+        List<Node> listed =
+                List.of(
+                        SampleNodes.node(0).named("bao-10"),
+                        SampleNodes.node(1).named("bao-2"),
+                        SampleNodes.node(2).named("bao-1"));
+        Assessment cluster = Assessment.of(SampleCluster.full().withNodes(Example.known(listed)));
+
+        assertEquals(
+                List.of("bao-1", "bao-2", "bao-10"),
+                NodeNames.inOrder(cluster).stream().map(Node::name).toList());
     }
 }

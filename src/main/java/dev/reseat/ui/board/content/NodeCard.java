@@ -3,6 +3,7 @@ package dev.reseat.ui.board.content;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeBadge;
+import dev.reseat.ui.text.NodeNames;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.snapshot.Assessment;
@@ -14,6 +15,7 @@ import java.util.Optional;
 /// A node on the board at a point in time.
 ///
 /// @param role role and seal status
+/// @param briefRole the role alone
 /// @param seen its state, with a reason if there is trouble
 /// @param detail the last line of the card
 /// @param runsPlugins true if it runs the mounts; on some servers only the active node does
@@ -22,14 +24,13 @@ public record NodeCard(
         NodeAddress address,
         String name,
         String role,
+        String briefRole,
         BadgeText seen,
         String detail,
         boolean runsPlugins,
         boolean problem) {
     public static List<NodeCard> of(Assessment assessment, Instant now) {
-        return assessment.snapshot().nodes().known().orElse(List.of()).stream()
-                .map(n -> of(n, assessment, now))
-                .toList();
+        return NodeNames.inOrder(assessment).stream().map(n -> of(n, assessment, now)).toList();
     }
 
     public static boolean anyProblem(Assessment assessment) {
@@ -48,10 +49,11 @@ public record NodeCard(
                         && !node.seal().closed();
         boolean problem = hasProblem(node);
         Optional<String> echo = NodeBadge.heartbeat(node, assessment.snapshot(), now);
-        if (node.unrouted() && !seen.bad()) {
+        if (assessment.nodesOutdated() || (node.unrouted() && !seen.bad())) {
             return new NodeCard(
                     node.apiAddress(),
                     node.name(),
+                    node.role().label(),
                     node.role().label(),
                     seen,
                     seen.word(),
@@ -63,6 +65,7 @@ public record NodeCard(
                     node.apiAddress(),
                     node.name(),
                     Messages.text("board.pair", node.role().label(), seen.word()),
+                    node.role().label(),
                     seen,
                     Messages.text("board.echo", echo.get()),
                     runsPlugins,
@@ -78,6 +81,13 @@ public record NodeCard(
                         ? seen.word()
                         : Messages.text("board.pair", seen.word(), node.version());
         return new NodeCard(
-                node.apiAddress(), node.name(), role, seen, detail, runsPlugins, problem);
+                node.apiAddress(),
+                node.name(),
+                role,
+                node.role().label(),
+                seen,
+                detail,
+                runsPlugins,
+                problem);
     }
 }
