@@ -1,5 +1,6 @@
 package dev.reseat.ui.kit;
 
+import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.signin.Environment;
 import java.util.Locale;
 import javafx.scene.control.Label;
@@ -11,7 +12,12 @@ public final class EnvironmentBadge extends Label {
     }
 
     public void show(Environment environment) {
-        setText(environment.label().toUpperCase(Locale.ROOT));
+        // beside a scope, "local" would read as one
+        String word =
+                environment == Environment.LOCAL
+                        ? Messages.text("shell.localhost")
+                        : environment.label();
+        setText(word.toUpperCase(Locale.ROOT));
         getStyleClass().setAll("environment", styleClass(environment));
     }
 
