@@ -1,5 +1,6 @@
 package dev.reseat.app;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.reseat.reload.PlannedMount;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
@@ -33,6 +35,7 @@ import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import javafx.geometry.Bounds;
 import javafx.scene.control.IndexedCell;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ScrollPane;
@@ -56,6 +59,11 @@ final class RandomWalk {
     private Set<MountPath> entrusted = Set.of();
 
     private int runs;
+
+    /// The screen after the last action, and the places of its cards or rows. Empty after an action that is meant to move them.
+    private Screen screen = Screen.BOARD;
+
+    private Map<Object, Bounds> places = Map.of();
 
     RandomWalk(ProgramWindow open, long seed, Queue<Throwable> thrown) {
         this.thrown = thrown;
@@ -133,10 +141,23 @@ final class RandomWalk {
         await(
                 "the counts of what is down agree",
                 () -> window.state().underWay() || window.countsOfDown().size() == 1);
+        Toolkit.run(this::nothingHasMoved);
         Throwable first = thrown.poll();
         if (first != null) {
             throw new AssertionError("the program has thrown", first);
         }
+    }
+
+    /// Requires that whatever was under the pointer is still there, wherever on the screen the pointer was.
+    private void nothingHasMoved() {
+        LayoutRest.await(window.scene());
+        Map<Object, Bounds> now = window.places();
+        if (window.screen() == screen) {
+            places.forEach((item, before) ->
+                    assertEquals(before, now.getOrDefault(item, before), item + " has moved"));
+        }
+        screen = window.screen();
+        places = now;
     }
 
     /// Expects nothing of the panel.
@@ -279,13 +300,17 @@ final class RandomWalk {
         Clicks.click(row);
         return () ->
                 window.page() == WalkedWindow.Page.RUN
-                        && ((Labeled) window.scene().lookup("#reload-badge"))
-                                .getText()
-                                .equals(VerdictBadge.of(run).word());
+                        // the list keeps "done, unverified" where the page says "done"
+                        && VerdictBadge.of(run)
+                                .word()
+                                .startsWith(
+                                        ((Labeled) window.scene().lookup("#reload-badge"))
+                                                .getText());
     }
 
     private BooleanSupplier nextProblem() {
         trail.add("next problem");
+        places = Map.of();
         boolean running = window.state().underWay();
         return window.press("#board-next-problem") && !running
                 ? () -> window.page() == WalkedWindow.Page.DETAILS
@@ -313,6 +338,7 @@ final class RandomWalk {
         } else {
             width = random.nextInt(960, 1600);
         }
+        places = Map.of();
         root.resize(width, height);
         trail.add("resize " + width + " x " + height);
         return RandomWalk::anything;

@@ -4,23 +4,32 @@ import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.screen.Shown;
 import dev.reseat.session.Recommendation;
+import dev.reseat.ui.board.BoardClicks;
 import dev.reseat.ui.reload.ListedSteps;
 import dev.reseat.ui.reload.model.ReloadModel;
 import dev.reseat.ui.reload.model.ReloadState;
 import dev.reseat.ui.state.DetailsTarget;
+import dev.reseat.ui.table.Row;
+import dev.reseat.ui.window.Screen;
+import dev.reseat.ui.window.fixtures.Clicks;
 import dev.reseat.ui.window.fixtures.Gallery;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javafx.geometry.BoundingBox;
+import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.control.IndexedCell;
 import javafx.scene.control.Labeled;
 import javafx.scene.text.Text;
 
@@ -52,6 +61,28 @@ record WalkedWindow(App app, Scene scene) {
         Optional<Node> button = all(selector).filter(n -> !n.isDisabled()).findFirst();
         button.ifPresent(b -> ((ButtonBase) b).fire());
         return button.isPresent();
+    }
+
+    /// Returns where the cards or rows of the screen are in the window, by their identities.
+    Map<Object, Bounds> places() {
+        Map<Object, Bounds> places = new HashMap<>();
+        if (find("#board-surface").isPresent()) {
+            places.putAll(new BoardClicks(scene.getRoot()).places());
+        }
+        for (IndexedCell<?> row : find(".row-table").map(Clicks::rows).orElse(List.of())) {
+            if (row.getItem() instanceof Row item) {
+                Bounds at = row.localToScene(row.getLayoutBounds());
+                // a scroll bar may take some of the width
+                places.put(
+                        item.identity(),
+                        new BoundingBox(at.getMinX(), at.getMinY(), 1, at.getHeight()));
+            }
+        }
+        return places;
+    }
+
+    Screen screen() {
+        return app.model().screenProperty().get();
     }
 
     Page page() {

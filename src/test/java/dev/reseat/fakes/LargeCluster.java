@@ -24,8 +24,12 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class LargeCluster {
     private static final int USUAL = 14_000;
     private static final String POSTGRES = "postgresql-database-plugin";
-    private static final String CONSONANTS = "bcdfghklmnprstvz";
-    private static final String VOWELS = "aeiou";
+    private static final List<String> TEAMS =
+            List.of(
+                    "ads", "audit", "billing", "cards", "cart", "claims", "crm", "data", "fleet",
+                    "fraud", "hr", "infra", "ledger", "loans", "mail", "maps", "media", "mobile",
+                    "orders", "pay", "pricing", "risk", "sales", "search", "shop", "stock",
+                    "support", "tax", "web");
     private static final PluginBuild BUILTIN = new PluginBuild("v2.7.2+builtin.bao", "");
     private static final PluginBuild SSO_OLD = SampleCluster.CORP_OLD;
     private static final PluginBuild SSO_NEW = SampleCluster.CORP_NEW;
@@ -126,15 +130,9 @@ public final class LargeCluster {
         return new Mount(new MountPath(path), plugin, accessor, "", version, running, "");
     }
 
-    /// The name of a tenant. It has enough syllables to be unique for each number.
+    /// The name of a tenant. It is unique for each number.
     private static String name(int number) {
-        StringBuilder name = new StringBuilder();
-        int rest = number;
-        do {
-            name.append(CONSONANTS.charAt(rest % 16)).append(VOWELS.charAt(rest / 16 % 5));
-            rest /= 80;
-        } while (rest > 0 || name.length() < 6);
-        return name.toString();
+        return "%s%02d".formatted(TEAMS.get(number % TEAMS.size()), number / TEAMS.size() + 1);
     }
 
     private static Catalog catalog() {

@@ -17,7 +17,7 @@ final class BoardMouse {
     private final BoardKeyboard keyboard;
     private boolean onStrip;
 
-    /// The element of the first click, which can move the cards by closing a result.
+    /// The element of the first click, which can narrow the board by opening the panel.
     private Optional<Element> first = Optional.empty();
 
     BoardMouse(BoardSurface surface, BoardKeyboard keyboard) {
@@ -92,6 +92,6 @@ final class BoardMouse {
         } else {
             board.selection().toggle(element);
         }
-        board.focus(element);
+        board.focusInPlace(element);
     }
 }

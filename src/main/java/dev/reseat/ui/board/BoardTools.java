@@ -79,6 +79,7 @@ final class BoardTools extends FlowPane {
         this.selectMenu = selectMenu(surface);
         this.view = new ViewMenu(surface, next);
         getStyleClass().add("board-tools");
+        setPrefWrapLength(2000);
         getChildren().setAll(filter, chip, grouping, facets, next, selectMenu, view.button());
         model.facetProperty().subscribe(this::showFacetChip);
     }

@@ -57,7 +57,7 @@ public final class BoardView extends VBox implements Page {
         middle.setMinHeight(0);
         VBox.setVgrow(middle, Priority.ALWAYS);
         getChildren()
-                .setAll(PanelWidgets.heading(Messages.text("board.title"), tools), stage, middle);
+                .setAll(PanelWidgets.heading(Messages.text("board.title"), tools), middle, stage);
         model.shownProperty().addListener((_, _, _) -> show());
         model.runProperty().subscribe(_ -> showStage());
         panelInSight.subscribe(_ -> showStage());

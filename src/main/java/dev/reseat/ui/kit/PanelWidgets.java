@@ -18,7 +18,6 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.control.Tooltip;
-import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -141,12 +140,12 @@ public final class PanelWidgets {
         return row;
     }
 
-    /// Creates the title of a screen with its tools at the right, on several lines if there is no room.
-    public static HBox heading(String title, FlowPane tools) {
+    /// Creates the title of a screen with its tools at the right.
+    public static HBox heading(String title, Region tools) {
         Label words = label(title, "page-title");
         words.setMinWidth(Region.USE_PREF_SIZE);
         tools.getStyleClass().add("page-tools");
-        tools.setPrefWrapLength(2000);
+
         tools.setMinWidth(0);
         HBox.setHgrow(tools, Priority.ALWAYS);
         HBox heading = row("page-heading", words, tools);

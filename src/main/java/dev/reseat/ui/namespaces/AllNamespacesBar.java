@@ -10,7 +10,7 @@ import javafx.scene.control.ProgressBar;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 
-/// Shows the progress of reading all namespaces. Appears above the table and the board.
+/// Shows the progress of reading all namespaces. Appears below the table and the board.
 public final class AllNamespacesBar extends HBox {
     public AllNamespacesBar(AllNamespacesModel model) {
         Label summary = new Label();

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.layout.StackPane;
 
-/// Shows one of the window's [Banners] at a time, so that they move the screen by one line at most. A link leads to the next one.
+/// Shows one of the window's [Banners] at a time, so that they take little room. A link leads to the next one.
 final class BannerBar extends StackPane {
     private final Banners banners;
     private final CardStack stack;

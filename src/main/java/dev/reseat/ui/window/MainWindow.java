@@ -38,25 +38,29 @@ public final class MainWindow extends BorderPane {
     private final ReloadFeature reload;
     private final Region edge = new Region();
     private final ConnectView connect;
+
+    /// Stands at the bottom edge of the screen, where it moves nothing.
+    private final VBox notices;
+
     private final StackPane overlays = new StackPane();
     private final Lazy<List<Command>> commands = new Lazy<>(this::commands);
     private final Lazy<Workspace> workspace = new Lazy<>(this::make);
     private final Timeline timer = new Timeline(new KeyFrame(Duration.seconds(1), _ -> tick()));
 
-    /// @param asked messages about requests from outside, shown above everything else
+    /// @param asked messages about requests from outside
     public MainWindow(WindowModel model, ReloadFeature reload, ExternalRequest asked) {
         this.model = model;
         this.reload = reload;
         this.connect = new ConnectView(model.connect());
         getStyleClass().add("main-window");
         edge.getStyleClass().add("edge");
-        setTop(
+        notices =
                 new VBox(
-                        edge,
                         new BannerBar(
                                 new Banners(model, asked, reload.history()::open),
                                 this::focusContent),
-                        new HelperLinesView(model.services().prompts(), this::focusContent)));
+                        new HelperLinesView(model.services().prompts(), this::focusContent));
+        setTop(edge);
         overlays.getStyleClass().add("layers");
         setCenter(overlays);
         // large text must not enlarge the content, or dialogs would lie outside the window
@@ -148,6 +152,13 @@ public final class MainWindow extends BorderPane {
     private void show(Optional<Connection> connection) {
         overlays.getChildren().remove(connect);
         workspace.ifMade().ifPresent(overlays.getChildren()::remove);
+        setBottom(null);
+        workspace.ifMade().ifPresent(made -> made.showBelowScreen(null));
+        if (connection.isPresent()) {
+            workspace.get().showBelowScreen(notices);
+        } else {
+            setBottom(notices);
+        }
         overlays.getChildren().addFirst(connection.isPresent() ? workspace.get() : connect);
         edge.getStyleClass()
                 .setAll(

@@ -13,15 +13,20 @@ final class PanelChoice {
     private final WindowModel window;
     private final ReloadModel reload;
     private final HistoryModel history;
+    private final Runnable returnKeyboard;
 
     /// True if the user has moved on from a result whose next steps aren't known yet.
     private boolean leaving;
 
-    PanelChoice(WindowModel window, ReloadModel reload, HistoryModel history) {
+    /// @param returnKeyboard moves the focus from the panel to the screen
+    PanelChoice(
+            WindowModel window, ReloadModel reload, HistoryModel history, Runnable returnKeyboard) {
+        this.returnKeyboard = returnKeyboard;
         this.window = window;
         this.reload = reload;
         this.history = history;
         window.selection().whenPicked(this::uncoverPlan);
+        window.whenGoneTo(this::uncoverRun);
         window.selection()
                 .mountsProperty()
                 .addListener((_, _, now) -> {
@@ -47,6 +52,16 @@ final class PanelChoice {
         }
     }
 
+    /// The Results screen has no next steps, so the panel has to show them.
+    private void uncoverRun(Screen screen) {
+        boolean run =
+                reload.stateProperty().get().run().isPresent()
+                        || history.openedProperty().getValue().isPresent();
+        if (screen == Screen.RESULTS && run) {
+            window.detailsHistory().close();
+        }
+    }
+
     /// Closes a past run, or a result that needn't stay. The details close themselves.
     void escape() {
         if (window.detailsHistory().isOpen()) {
@@ -56,6 +71,7 @@ final class PanelChoice {
                 && history.openedProperty().getValue().isPresent()) {
             history.list();
         } else {
+            returnKeyboard.run();
             leaveResult();
         }
     }

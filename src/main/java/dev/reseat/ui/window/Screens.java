@@ -70,8 +70,8 @@ final class Screens extends StackPane {
         shown.setMinWidth(0);
         boolean ofMounts = place == Screen.BOARD || place == Screen.MOUNTS;
         if (ofMounts && shown instanceof Pane pane && !pane.equals(allNamespaces.getParent())) {
-            // below the heading
-            pane.getChildren().add(1, allNamespaces);
+            // at the bottom, where it moves nothing
+            pane.getChildren().add(allNamespaces);
         }
         getChildren().setAll(shown);
         page.focusContent();

@@ -64,16 +64,17 @@ public final class SidePanel extends StackPane {
     private boolean hiddenAtClick;
 
     /// @param screen the content beside or below the panel
+    /// @param column holds the screen and the notices below it
     /// @param usual the content while no item is open
     /// @param preferences stores the width
-    SidePanel(StackPane screen, Node usual, Preferences preferences) {
+    SidePanel(StackPane screen, Node column, Node usual, Preferences preferences) {
         this.usual = usual;
         this.screen = screen;
         this.preferences = preferences;
         this.width = preferences.read(NAME).map(SidePanel::pixels).orElse(USUAL_WIDTH);
         getStyleClass().add("panel");
         getChildren().setAll(usual);
-        split = new MasterDetailPane(Side.RIGHT, screen, this, true);
+        split = new MasterDetailPane(Side.RIGHT, column, this, true);
         split.setAnimated(false);
         split.setFocusTraversable(false);
         split.setMinWidth(0);

@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Optional;
 import javafx.beans.value.ObservableDoubleValue;
 import javafx.event.ActionEvent;
+import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
+import org.jspecify.annotations.Nullable;
 
 /// Everything that a connection needs: header, sidebar, screens, side panel, status line and popups. Created late, because the
 /// first frame shows only the Connect screen.
@@ -26,6 +28,7 @@ final class Workspace extends StackPane {
     private final WindowModel model;
     private final ObservableDoubleValue width;
     private final BorderPane work = new BorderPane();
+    private final BorderPane screen = new BorderPane();
     private final Screens screens;
     private final SidePanel panel;
     private final HeaderView header;
@@ -46,7 +49,16 @@ final class Workspace extends StackPane {
         this.popovers = new Popovers(model, commands, () -> page().focusContent());
         StackPane content =
                 new StackPane(new NotificationView(screens, model.services().notifications()));
-        this.panel = new SidePanel(content, reload.panel(), model.services().remembered());
+        screen.setCenter(content);
+        // before a floating panel hides itself, and takes the focus along
+        content.addEventHandler(
+                KeyEvent.KEY_PRESSED,
+                e -> {
+                    if (e.getCode() == KeyCode.ESCAPE) {
+                        returnKeyboard();
+                    }
+                });
+        this.panel = new SidePanel(content, screen, reload.panel(), model.services().remembered());
         this.header =
                 new HeaderView(
                         model,
@@ -66,7 +78,7 @@ final class Workspace extends StackPane {
         getChildren().setAll(all);
         getChildren().addAll(popovers.nodes());
         // large text must not enlarge the content, or dialogs would lie outside the window
-        List.of(this, all, work, content, panel.split()).forEach(r -> r.setMinSize(0, 0));
+        List.of(this, all, work, screen, content, panel.split()).forEach(r -> r.setMinSize(0, 0));
         DetailsView details = new DetailsView(model.details());
         model.detailsHistory().whenWanted(details::focusContent);
         model.details().serve(new WindowDetailsHost(model, this, reload));
@@ -81,7 +93,8 @@ final class Workspace extends StackPane {
         width.subscribe(_ -> arrange());
         model.textPercentProperty().addListener((_, _, _) -> arrange());
         reload.showIn(this);
-        PanelChoice choice = new PanelChoice(model, reload.reload(), reload.history());
+        PanelChoice choice =
+                new PanelChoice(model, reload.reload(), reload.history(), this::returnKeyboard);
         work.addEventHandler(
                 KeyEvent.KEY_PRESSED,
                 e -> {
@@ -97,13 +110,17 @@ final class Workspace extends StackPane {
         return state instanceof ReloadState.Planning p ? Optional.of(p.plan()) : Optional.empty();
     }
 
+    /// Gives the keyboard back to the screen, if the Reload panel has it.
+    private void returnKeyboard() {
+        if (getScene() != null && TabStops.holds(reload.panel(), getScene().getFocusOwner())) {
+            page().focusContent();
+        }
+    }
+
     private void showDetails(DetailsView details, boolean open) {
         if (open) {
-            Scene scene = getScene();
             // otherwise the focus would go to the first button of the window
-            if (scene != null && TabStops.holds(reload.panel(), scene.getFocusOwner())) {
-                page().focusContent();
-            }
+            returnKeyboard();
             panel.show(details);
             panel.bring();
             return;
@@ -157,6 +174,11 @@ final class Workspace extends StackPane {
         if (narrow && showsItem()) {
             panel.bring();
         }
+    }
+
+    /// @param notices null for none
+    void showBelowScreen(@Nullable Node notices) {
+        screen.setBottom(notices);
     }
 
     void tick() {

@@ -10,9 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.PastRun;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.SpreadCluster;
+import dev.reseat.fakes.TroubledCluster;
 import dev.reseat.ui.board.BoardClicks;
 import dev.reseat.ui.changes.ChangedSample;
 import dev.reseat.ui.state.DetailsTarget;
+import dev.reseat.ui.window.fixtures.Clicks;
 import dev.reseat.ui.window.fixtures.Headless;
 import dev.reseat.ui.window.fixtures.LedgerSample;
 import dev.reseat.ui.window.fixtures.RunEnds;
@@ -25,8 +27,11 @@ import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TableView;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The window's content and actions once a run has its verdict.
 @Headless
@@ -70,6 +75,63 @@ class AfterRunTest {
             window.parts.past().open(PastRun.partial().plan().id());
             window.runs.closed();
             assertTrue(panel.shows());
+        });
+    }
+
+    @Test
+    @Tag("layout")
+    void aFacetForMountsThatAreDownDoesNotMoveTheTable() {
+        for (int width : List.of(900, 1100, 1160, 1280)) {
+            Toolkit.run(() -> {
+                SampleWindow window = SampleWindow.connected();
+                window.shown(width, 800);
+                window.laidOut();
+                window.laidOut();
+                double top = find(window, "#mounts-table").localToScene(0, 0).getY();
+
+                window.show(TroubledCluster.snapshot()).laidOut();
+
+                assertEquals(
+                        top,
+                        find(window, "#mounts-table").localToScene(0, 0).getY(),
+                        "at " + width);
+            });
+        }
+    }
+
+    @Test
+    void resultsUncoversTheRepairAlsoIfThatScreenIsShownAlready() {
+        Toolkit.run(() -> {
+            SampleWindow window = window();
+            ReloadPicturesTest.partial(window.begin(SampleWindow.THREE).runs);
+            for (Screen from : List.of(Screen.BOARD, Screen.RESULTS)) {
+                window.go(from)
+                        .model
+                        .detailsHistory()
+                        .open(new DetailsTarget.OfMount(MountPath.auth("corp")));
+                assertNull(find(window, "#reload-next-heal-bao-4"));
+
+                window.press("#window-go-evidence");
+                assertNotNull(find(window, "#reload-next-heal-bao-4"));
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1280, 900})
+    void escapeAfterAReloadGivesTheKeyboardBackToTheBoard(int width) {
+        Toolkit.run(() -> {
+            SampleWindow window = SampleWindow.connected().go(Screen.BOARD);
+            window.shown(width, 800);
+            window.laidOut();
+            window.begin(SampleWindow.THREE).laidOut();
+            window.runs.verified().closed();
+            Node done = find(window, "#reload-done");
+            done.requestFocus();
+
+            Clicks.type(done, KeyCode.ESCAPE);
+
+            assertEquals("board-surface", owner(window));
         });
     }
 

@@ -48,6 +48,7 @@ class BannersTest {
     }
 
     private static List<String> shown(SampleWindow window) {
+
         return window.laidOut().lookupAll(".banners .banner").stream()
                 .map(Node::getAccessibleText)
                 .toList();
@@ -251,6 +252,8 @@ class BannersTest {
     void aStepDownInTheBackgroundCountsNoMounts() {
         Toolkit.run(() -> {
             SampleWindow window = SampleWindow.connected();
+            new Scene(window.parts.window(), 900, 640);
+            window.laidOut();
             show(window, ReloadRun.of(Plans.stepDown(SampleCluster.reachable())), false);
             String text = shown(window).getFirst();
             assertTrue(text.contains("in the background: Step-down of bao-0."), text);

@@ -4,6 +4,7 @@ import dev.reseat.ui.text.Tone;
 import javafx.scene.Node;
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.shape.SVGPath;
+import javafx.scene.shape.StrokeLineCap;
 
 /// Small icons for states and properties, so that color is never the only sign. Drawn on a grid of ten by ten.
 public enum Glyph {
@@ -22,7 +23,7 @@ public enum Glyph {
     /// Unknown: question mark.
     UNKNOWN("M3 3.2C3 0.2 7.4 0.6 6.9 3.4C6.6 4.7 5 4.8 5 6.4M5 8.6V9.2", false),
     /// Opens the details: letter i in a circle.
-    INFO("M5 -0.5A5.5 5.5 0 0 0 5 10.5A5.5 5.5 0 0 0 5 -0.5ZM5 5V7.2M5 2.6V2.7", false),
+    INFO("M5 -0.5A5.5 5.5 0 0 0 5 10.5A5.5 5.5 0 0 0 5 -0.5ZM5 4.9V7.6M5 2.5V2.6", false),
     /// Expanded group: solid triangle pointing down.
     OPEN("M1.5 2.5H8.5L5 8.2Z", true),
     /// Collapsed group: solid triangle pointing right.
@@ -61,6 +62,8 @@ public enum Glyph {
         } else {
             g.setStroke(brush.colors().apply(color));
             g.setLineWidth(1.4);
+            // the last cable leaves its own cap behind
+            g.setLineCap(StrokeLineCap.ROUND);
             g.stroke();
         }
         g.restore();

@@ -144,6 +144,14 @@ public record BoardMount(
                 || assessed.state() instanceof MountState.CannotSave;
     }
 
+    /// Returns the state without nodes and build, or the build of a mount that is in order.
+    String briefBadge() {
+        PluginBuild running = assessed.mount().running();
+        return assessed.state() instanceof MountState.InOrder && running != null
+                ? running.label()
+                : MountBadge.kind(assessed.state());
+    }
+
     public Optional<BadgeText> shownBadge() {
         return Optional.ofNullable(badge);
     }

@@ -104,6 +104,7 @@ public sealed interface Element {
             case OfGroup(UnreadableGroup g, _) -> g.why();
             case OfUnread u -> u.group.why(u.row);
             case OfNode n -> n.card.seen().why();
+            case OfPlugin p -> (p.card.available() + "\n" + MountNote.sentences(notes())).strip();
             case Element _ -> MountNote.sentences(notes());
         };
     }
@@ -116,6 +117,13 @@ public sealed interface Element {
             case OfUnread u -> Optional.of(u.group.badge());
             case Element _ -> Optional.empty();
         };
+    }
+
+    /// Returns the text of its badge for a card with little room; empty without a badge.
+    default String briefBadge() {
+        return this instanceof OfMount m
+                ? m.mount().briefBadge()
+                : badge().map(BadgeText::word).orElse("");
     }
 
     /// Returns true if it is a mount that is down, or contains one.

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /// The interactive state of the board, without drawing: expanded groups, scroll position, focused and hovered element. FX thread
@@ -45,10 +44,10 @@ public final class BoardState {
         this.model = model;
         this.changed = changed;
         this.selection = new BoardSelection(this);
-        this.scrolled = new ScrollPosition(plan(_ -> 0), height, 0);
+        this.scrolled = new ScrollPosition(plan(), height, 0);
     }
 
-    private BoardPlan plan(ToDoubleFunction<Element> least) {
+    private BoardPlan plan() {
         Sizes sizes = Sizes.of(model.settings().denseProperty().get());
 
         return new BoardPlan(
@@ -57,7 +56,7 @@ public final class BoardState {
                 model.nodeCards(),
                 opened,
                 sizes,
-                e -> Math.max(least.applyAsDouble(e), sizes.height(e, card(e).lines().size())));
+                e -> sizes.height(e, cards.of(e, this).lines().size()));
     }
 
     /// Returns the status of an element, with its texts in lines that fit.
@@ -69,6 +68,11 @@ public final class BoardState {
         return new DrawnCard(status, cards.lines(element, status, this));
     }
 
+    /// Returns the states and versions for which an element's card has no room.
+    public List<String> omitted(Element element) {
+        return cards.omitted(element, status(element), this);
+    }
+
     /// Returns the status of an element. A mount that is down says so, whatever a reload has shown before.
     public CardStatus status(Element element) {
         // The states at a hovered node are about that node only.
@@ -77,22 +81,9 @@ public final class BoardState {
                 element, runBadge(element).filter(s -> atNode || !element.down() || s.reloading()));
     }
 
-    /// Creates a new layout for changed content. Keeps the scroll position. While a reload is shown, cards don't shrink, so that
-    /// they stay in place.
+    /// Creates a new layout for changed content. Keeps the scroll position.
     public void renew() {
-        BoardPlan before = scrolled.plan();
-        boolean stays =
-                reloads()
-                        && Sizes.of(model.settings().denseProperty().get()).equals(before.sizes());
-        replace(plan(element -> stays ? heightIn(before, element) : 0));
-    }
-
-    private static double heightIn(BoardPlan plan, Element element) {
-        return plan.slot(element.key()).map(BoardColumn.Slot::height).orElse(0.0);
-    }
-
-    private void replace(BoardPlan plan) {
-        scrolled = new ScrollPosition(plan, height, scrolled.offset());
+        scrolled = scrolled.kept(plan(), height);
         changed.run();
     }
 
@@ -100,7 +91,7 @@ public final class BoardState {
     public void resize(double newHeight, CardWidths newWidths) {
         height = newHeight;
         widths = newWidths;
-        replace(plan(_ -> 0));
+        renew();
     }
 
     public CardWidths widths() {
@@ -225,12 +216,7 @@ public final class BoardState {
         Object now = at.map(Element::key).orElse(null);
         if (!Objects.equals(now, pointed)) {
             pointed = now;
-            if (reloads()) {
-                // cards then show their state at the hovered node
-                renew();
-            } else {
-                changed.run();
-            }
+            changed.run();
         }
     }
 
@@ -245,6 +231,12 @@ public final class BoardState {
     /// Moves the focus to an element and scrolls to it.
     public void focus(Element element) {
         focus(element.key());
+    }
+
+    /// Moves the focus to an element without scrolling, because it is under the pointer.
+    public void focusInPlace(Element element) {
+        focus = element.key();
+        changed.run();
     }
 
     private void focus(Object key) {

@@ -8,7 +8,6 @@ import dev.reseat.ui.board.content.Element;
 import dev.reseat.ui.board.content.MountNote;
 import dev.reseat.ui.board.content.NodeCard;
 import dev.reseat.ui.board.content.PluginCard;
-import dev.reseat.ui.board.model.CardLine.Detail;
 import dev.reseat.ui.board.model.CardLine.Icon;
 import dev.reseat.ui.board.model.CardLine.Pill;
 import dev.reseat.ui.board.model.CardLine.Words;
@@ -19,54 +18,83 @@ import dev.reseat.ui.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/// The texts on a card, before they are fitted into its width. Pure.
+/// The lines of a card. Each kind of card has fixed places for its name, its state and its version. Pure.
 ///
 /// @param byNamespace true if the mounts stand below their namespaces, so that their names don't repeat it
-record CardContent(boolean dense, boolean byNamespace, NodeNames names) {
+record CardContent(boolean dense, boolean byNamespace, NodeNames names, CardLines lines) {
     /// Space for the icon before a group's name, in layout units.
     private static final double FOLD_ICON = 17;
 
     /// Space for the lamp before a node's name, in layout units.
     private static final double LAMP = 15;
 
+    /// Space that a path leaves for its badge, in layout units. *needs reload* fits.
+    private static final double BADGE = 94;
+
+    /// Space for a group's count or a key cap, in layout units.
+    private static final double COUNT = 40;
+
+    /// Below these widths, a badge or a state gets a line of its own. In layout units.
+    private static final double NARROW_ROW = 180;
+
+    private static final double NARROW_PLUGIN = 112;
+    private static final double NARROW_NODE = 100;
+
+    private static final CardLine BLANK = new CardLine(FontFace.SMALL, "", BoardColor.MUTED);
+
     List<CardLine> of(Element element, CardStatus status) {
         return switch (element) {
+            case Element.Heading h when h.quiet() ->
+                    lines.name(new CardLine(FontFace.SMALL, h.text(), BoardColor.SUBTLE), 0);
             case Element.Heading h ->
-                    List.of(
-                            h.quiet()
-                                    ? new CardLine(FontFace.SMALL, h.text(), BoardColor.SUBTLE)
-                                    : new CardLine(FontFace.HEADING, h.text(), BoardColor.MUTED));
+                    lines.name(new CardLine(FontFace.HEADING, h.text(), BoardColor.MUTED), 0);
             case Element.OfPlugin p -> plugin(p.card(), status);
             case Element.OfNode n -> node(n.card(), status.run());
-            case Element.OfMore r -> List.of(others(FontFace.NAME, r, r.before()));
-            case Element.OfRest r -> List.of(others(FontFace.SMALL, r, r.open()));
-            case Element e -> List.of(row(e, status));
+            case Element.OfMore r -> others(FontFace.NAME, r, r.before());
+            case Element.OfRest r -> others(FontFace.SMALL, r, r.open());
+            case Element e -> row(e, status);
         };
     }
 
-    /// Returns the line of a row that represents hidden rows.
+    /// Returns the lines of a row that represents hidden rows.
     ///
     /// @param up true if they are above it
-    private static CardLine others(FontFace face, Element element, boolean up) {
-        return new CardLine(face, element.label(), BoardColor.MUTED)
-                .with(List.of(new CardLine.Cap(up)));
+    private List<CardLine> others(FontFace face, Element element, boolean up) {
+        CardLine label = new CardLine(face, element.label(), BoardColor.MUTED);
+        List<CardLine> all = new ArrayList<>(lines.name(label, CardLine.Cap.SIDE + CardLine.GAP));
+        all.set(0, all.getFirst().with(List.of(new CardLine.Cap(up))));
+        return all;
     }
 
-    /// Returns the line of a mount, a group or a similar row.
-    private CardLine row(Element e, CardStatus status) {
-        List<Detail> details = icons(e.notes(), status);
-        status.badge()
-                .map(b -> new Pill(names.shorten(b.word()), b.tone()))
-                .ifPresent(details::add);
-        e.folds()
+    /// Returns the lines of a mount, a group or a similar row.
+    private List<CardLine> row(Element e, CardStatus status) {
+        boolean folds = e.folds().isPresent();
+        BoardColor color = e.part() ? BoardColor.MUTED : BoardColor.TEXT;
+        CardLine name =
+                new CardLine(FontFace.CODE, shown(e), color).indented(folds ? FOLD_ICON : 0);
+        boolean narrow = lines.narrowerThan(NARROW_ROW);
+        double reserved = folds ? BADGE + COUNT : BADGE;
+        List<CardLine> all = new ArrayList<>(lines.name(name, narrow ? 0 : reserved));
+        if (narrow) {
+            all.add(BLANK);
+        }
+        int place = narrow ? all.size() - 1 : 0;
+        CardLine line = lines.withFitting(all.get(place), count(e));
+        String word = status.badge().map(BadgeText::word).orElse("");
+        if (status.badge().isPresent()) {
+            Pill badge = new Pill(names.shorten(word), status.badge().get().tone());
+            line = lines.withBadge(line, badge, status.brief());
+        }
+        all.set(place, lines.withFitting(line, marks(e.notes(), word, status)));
+        return all;
+    }
+
+    private static List<Words> count(Element e) {
+        return e.folds().stream()
                 .map(group -> Messages.text("board.count", group.size()))
                 .map(count -> new Words(FontFace.BADGE, count, BoardColor.MUTED))
-                .ifPresent(details::add);
-        BoardColor color = e.part() ? BoardColor.MUTED : BoardColor.TEXT;
-        return new CardLine(
-                FontFace.CODE, shown(e), color, e.folds().isPresent() ? FOLD_ICON : 0, details);
+                .toList();
     }
 
     /// Returns the name without the engine or namespace if the row stands below it.
@@ -78,54 +106,83 @@ record CardContent(boolean dense, boolean byNamespace, NodeNames names) {
         };
     }
 
-    /// Returns the icons, the most urgent last. Omits what the badge says already, except that something is broken.
-    private static List<Detail> icons(List<MountNote> notes, CardStatus status) {
-        String said = status.badge().map(BadgeText::word).orElse("");
+    /// Returns the marks, the most urgent last. Omits those that would repeat the badge.
+    private static List<Icon> marks(List<MountNote> notes, String badge, CardStatus status) {
         boolean begun = status.run().filter(r -> r.standing().begun()).isPresent();
-        List<Detail> icons = new ArrayList<>();
+        List<Icon> marks = new ArrayList<>();
         for (MountNote note : notes.reversed()) {
             Glyph glyph = note.glyph();
             if (glyph != null
-                    && (glyph == Glyph.BROKEN || !said.contains(note.badge().word()))
+                    && !badge.contains(note.badge().word())
                     && !(glyph == Glyph.DUE && begun)) {
-                icons.add(Icon.of(glyph, note.badge().tone()));
+                marks.add(Icon.of(glyph, note.badge().tone()));
             }
         }
-        return icons;
+        return marks;
     }
 
+    /// Puts the name and the marks first, then the state at the left and the version at the right.
     private List<CardLine> plugin(PluginCard card, CardStatus status) {
-        BadgeText badge = card.badge();
-        CardLine name = new CardLine(FontFace.NAME, card.name().name(), BoardColor.TEXT);
+        String word = card.badge().word();
+        Pill version =
+                new Pill(
+                        card.available().isEmpty() ? word : Messages.text("board.newer", word),
+                        card.badge().tone());
         Optional<BadgeText> state =
                 status.run()
                         .map(RunBadge::badge)
                         .or(() -> card.trouble().badge(card.mounts().size()));
-        List<Detail> icons = icons(card.flags(), status);
-        if (status.run().isEmpty() && !card.trouble().none()) {
-            icons.add(
-                    card.trouble().serious()
-                            ? Icon.of(Glyph.BROKEN, Tone.DANGER)
-                            : card.trouble().due() > 0
-                                    ? Icon.of(Glyph.DUE, Tone.ATTENTION)
-                                    : Icon.of(Glyph.UNKNOWN, Tone.NEUTRAL));
+        CardLine name = new CardLine(FontFace.NAME, card.name().name(), BoardColor.TEXT);
+        boolean narrow = lines.narrowerThan(NARROW_PLUGIN);
+        if (dense && !narrow) {
+            return densePlugin(
+                    name,
+                    state.map(Pill::of).orElse(version),
+                    state.map(_ -> brief(card, status)).orElse(word));
         }
-        if (dense) {
-            Stream<Detail> words =
-                    state.stream().map(s -> new Words(FontFace.SMALL, s.word(), color(s)));
-            return List.of(name.with(Stream.concat(words, Stream.of(Pill.of(badge))).toList()));
-        }
-        CardLine second =
+        List<CardLine> all = new ArrayList<>(lines.name(name, 0));
+        all.set(0, lines.withFitting(all.getFirst(), marks(card.flags(), word, status)));
+        CardLines below = lines.widened(CardWidths.INFO);
+        CardLine said =
                 state.map(s -> new CardLine(FontFace.SMALL, s.word(), color(s)))
                         .orElseGet(() ->
                                 new CardLine(FontFace.SMALL, card.detail(), BoardColor.SUBTLE));
-        CardLine first = name.with(List.of(Pill.of(badge)));
-        return status.run().isPresent() || card.available().isEmpty()
-                ? List.of(first, second.with(icons))
-                : List.of(
-                        first,
-                        second.with(icons),
-                        new CardLine(FontFace.SMALL, card.available(), BoardColor.MUTED));
+        String brief = state.isPresent() ? brief(card, status) : said.text();
+        if (narrow) {
+            all.add(below.state(said, brief));
+            all.add(below.withBadge(BLANK, version, word));
+        } else if (state.isPresent()) {
+            all.add(stateAndVersion(below, said, brief, List.of(version, Pill.of(card.badge()))));
+        } else {
+            all.add(below.withBadge(below.before(version, said), version, word));
+        }
+        return all;
+    }
+
+    /// Returns the fullest texts that fit side by side. If none do, the state matters more than the version.
+    private static CardLine stateAndVersion(
+            CardLines room, CardLine state, String brief, List<Pill> versions) {
+        for (CardLine said : List.of(state, state.withText(brief))) {
+            for (Pill version : versions) {
+                if (room.fits(said, version)) {
+                    return said.with(List.of(version));
+                }
+            }
+        }
+        return room.state(state, brief);
+    }
+
+    /// One line has room for the state or the version.
+    private List<CardLine> densePlugin(CardLine name, Pill badge, String brief) {
+        List<CardLine> all = new ArrayList<>(lines.name(name, BADGE * 2 / 3));
+        all.set(0, lines.withBadge(all.getFirst(), badge, brief));
+        return all;
+    }
+
+    private static String brief(PluginCard card, CardStatus status) {
+        return status.run().isPresent()
+                ? status.brief()
+                : card.trouble().badge(0).map(BadgeText::word).orElse("");
     }
 
     private static BoardColor color(BadgeText text) {
@@ -134,7 +191,6 @@ record CardContent(boolean dense, boolean byNamespace, NodeNames names) {
 
     private List<CardLine> node(NodeCard card, Optional<RunBadge> run) {
         boolean healthy = card.seen().tone() == Tone.SUCCESS;
-        BoardColor health = color(card.seen());
         CardLine name =
                 new CardLine(FontFace.NAME, names.shorten(card.name()), BoardColor.TEXT)
                         .indented(LAMP);
@@ -147,20 +203,36 @@ record CardContent(boolean dense, boolean byNamespace, NodeNames names) {
                         FontFace.SMALL,
                         progress.map(BadgeText::word).orElse(card.detail()),
                         progress.map(CardContent::color)
-                                .orElse(healthy ? BoardColor.MUTED : health));
+                                .orElse(healthy ? BoardColor.MUTED : color(card.seen())));
+        List<CardLine> all = new ArrayList<>(lines.name(name, 0));
         if (dense) {
-            return List.of(name, run.isEmpty() && healthy ? last.withText(card.role()) : last);
+            all.add(
+                    run.isEmpty() && healthy
+                            ? lines.state(last.withText(card.role()), card.briefRole())
+                            : lines.state(last));
+            return all;
         }
         // the reload takes the last line, so the node's own problem moves here
         boolean lastLineWarns =
                 mountsDown || progress.filter(m -> m.tone() == Tone.DANGER).isPresent();
-        String role =
-                run.isEmpty()
-                                || lastLineWarns
-                                || healthy
-                                || card.role().contains(card.seen().word())
-                        ? card.role()
-                        : Messages.text("board.pair", card.role(), card.seen().word());
-        return List.of(name, new CardLine(FontFace.SMALL, role, BoardColor.MUTED), last);
+        if (run.isEmpty() || lastLineWarns || healthy) {
+            all.add(lines.state(BLANK.withText(card.role()), card.briefRole()));
+        } else {
+            String problem = card.seen().word();
+            all.add(
+                    lines.state(
+                            BLANK.withText(Messages.text("board.pair", card.briefRole(), problem)),
+                            problem));
+        }
+        all.addAll(
+                lines.narrowerThan(NARROW_NODE)
+                        ? lines.stateInTwo(last)
+                        : List.of(
+                                lines.state(
+                                        last,
+                                        progress.isPresent()
+                                                ? run.orElseThrow().brief()
+                                                : card.seen().word())));
+        return all;
     }
 }

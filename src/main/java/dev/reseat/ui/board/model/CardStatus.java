@@ -11,9 +11,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param run the state in a reload, if the element is part of one
 /// @param badge at the end of the card
+/// @param brief the badge's state without nodes, numbers or versions, for a card with little room
 /// @param outline the color of a problem; null if there is none
 public record CardStatus(
-        Optional<RunBadge> run, Optional<BadgeText> badge, @Nullable BoardColor outline) {
+        Optional<RunBadge> run,
+        Optional<BadgeText> badge,
+        String brief,
+        @Nullable BoardColor outline) {
     static CardStatus of(Element element, Optional<RunBadge> run) {
         boolean bad = run.filter(r -> r.standing().bad()).isPresent();
         boolean reloading = run.filter(RunBadge::reloading).isPresent();
@@ -21,6 +25,7 @@ public record CardStatus(
         return new CardStatus(
                 run,
                 run.map(RunBadge::badge).or(element::badge),
+                run.map(RunBadge::brief).orElseGet(element::briefBadge),
                 bad ? BoardColor.DANGER : reloading ? BoardColor.ACCENT : own);
     }
 }

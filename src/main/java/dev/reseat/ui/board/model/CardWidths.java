@@ -1,5 +1,6 @@
 package dev.reseat.ui.board.model;
 
+import dev.reseat.ui.board.canvas.FontFace;
 import dev.reseat.ui.board.canvas.TextSizes;
 import dev.reseat.ui.board.content.Element;
 
@@ -10,12 +11,21 @@ public record CardWidths(Columns columns, TextSizes sizes) {
     /// Space at the left of a card's texts, in layout units.
     public static final double LEFT = 13;
 
-    /// Returns the space at the right of a card's texts, in layout units. The icon for the details stands there.
-    public static double right(Element element) {
-        return element.hasInfo() ? 25 : 10;
+    /// Space for the icon that opens the details, in layout units. It stands in the first line.
+    static final double INFO = 15;
+
+    /// Returns the space at the right of a card's line, in layout units. Below its name, a plugin has the icon's space too.
+    public static double right(Element element, CardLine line) {
+        return right(element)
+                - (element instanceof Element.OfPlugin && line.face() != FontFace.NAME ? INFO : 0);
     }
 
-    /// Returns the lines of an element's card, each of which fits.
+    /// Returns the space at the right of a card's name, in layout units.
+    public static double right(Element element) {
+        return element.hasInfo() ? 10 + INFO : 10;
+    }
+
+    /// Returns the room for the lines of an element's card.
     CardLines lines(Element element) {
         double unit = columns.unit();
         Columns.Band band =

@@ -1,7 +1,10 @@
 package dev.reseat.ui.board.model;
 
+import dev.reseat.ui.board.canvas.FontFace;
+import dev.reseat.ui.board.canvas.TextSizes;
 import dev.reseat.ui.board.content.BoardPicture;
 import dev.reseat.ui.board.content.Element;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,12 +51,42 @@ final class DrawnCards {
     }
 
     List<CardLine> lines(Element element, CardStatus status, BoardState board) {
+        return lines(element, status, board, board.widths().lines(element));
+    }
+
+    /// Returns the states and versions that a card has no room for.
+    List<String> omitted(Element element, CardStatus status, BoardState board) {
+        List<String> shown = states(lines(element, status, board));
+        CardLines unlimited = new CardLines(Integer.MAX_VALUE, 1, TextSizes.NONE);
+        return states(lines(element, status, board, unlimited)).stream()
+                .filter(text -> !shown.contains(text))
+                .toList();
+    }
+
+    private static List<String> states(List<CardLine> lines) {
+        List<String> texts = new ArrayList<>();
+        for (CardLine line : lines) {
+            if (line.face() == FontFace.SMALL) {
+                texts.add(line.text());
+            }
+            for (CardLine.Detail detail : line.details()) {
+                if (detail instanceof CardLine.Pill pill) {
+                    texts.add(pill.text());
+                }
+            }
+        }
+        return texts;
+    }
+
+    private static List<CardLine> lines(
+            Element element, CardStatus status, BoardState board, CardLines room) {
         BoardPicture picture = board.model().picture();
         CardContent content =
                 new CardContent(
                         board.model().settings().denseProperty().get(),
                         picture.all().byNamespace(),
-                        board.model().names());
-        return board.widths().lines(element).fit(content.of(element, status));
+                        board.model().names(),
+                        room);
+        return content.of(element, status);
     }
 }

@@ -15,6 +15,11 @@ public record RunBadge(CellStatus standing, BadgeText badge) {
                         mounts.words(), together.tone(), mounts.sentence("board.stage.node")));
     }
 
+    /// Returns the state alone. A count of what is done stays, because *not reloaded* would deny it.
+    String brief() {
+        return standing.begun() ? standing.word() : badge.word();
+    }
+
     public boolean reloading() {
         return standing == CellStatus.RELOADING;
     }

@@ -1,18 +1,35 @@
 package dev.reseat.ui.board.model;
 
 import dev.reseat.ui.board.content.Range;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 
 /// The scroll position of the board. The offset moves the longest column, and the others in proportion, so that all reach their
 /// ends together.
 ///
 /// @param height visible height in layout units
 /// @param offset 0 to `range()`
-public record ScrollPosition(BoardPlan plan, double height, double offset) {
+/// @param held how far each column was moved up before the layout changed; empty once the user has scrolled
+public record ScrollPosition(BoardPlan plan, double height, double offset, List<Double> held) {
     /// Space around an element after scrolling to it.
     private static final double MARGIN = 8;
 
     public ScrollPosition {
         offset = Math.clamp(offset, 0, range(plan, height));
+    }
+
+    public ScrollPosition(BoardPlan plan, double height, double offset) {
+        this(plan, height, offset, List.of());
+    }
+
+    /// Returns the position in another layout. Each column stays where it is, as far as it is long enough.
+    ScrollPosition kept(BoardPlan newPlan, double newHeight) {
+        List<Double> ups = new ArrayList<>();
+        for (int i = 0; i < plan.lanes().size(); i++) {
+            ups.add(Math.min(of(plan.lanes().get(i)), range(newPlan.lanes().get(i), newHeight)));
+        }
+        return new ScrollPosition(newPlan, newHeight, Collections.max(ups), List.copyOf(ups));
     }
 
     private static double range(BoardPlan plan, double height) {
@@ -29,6 +46,9 @@ public record ScrollPosition(BoardPlan plan, double height, double offset) {
 
     /// Returns how far a column is moved up.
     public double of(BoardColumn lane) {
+        if (!held.isEmpty()) {
+            return held.get(plan.lanes().indexOf(lane));
+        }
         return offset == 0 ? 0 : offset * range(lane, height) / range();
     }
 

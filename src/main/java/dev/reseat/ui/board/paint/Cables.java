@@ -17,8 +17,11 @@ import dev.reseat.ui.text.CellStatus;
 import dev.reseat.vault.snapshot.MountState;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,9 +35,6 @@ import org.jspecify.annotations.Nullable;
 public record Cables(BoardState board, Columns columns, Highlighting light) {
     /// Distance beyond the edge at which a cable to a hidden element ends, in layout units.
     private static final double BEYOND = 14;
-
-    /// Up to this many mounts have separate cables to the nodes. More share a junction.
-    private static final int APART = 6;
 
     static final double SINGLE = 1.2;
 
@@ -190,35 +190,43 @@ public record Cables(BoardState board, Columns columns, Highlighting light) {
                         .filter(s -> run ? board.reloadsAt(s.element()) : runs(s.element()))
                         .filter(s -> node.isEmpty() || node.get().key().equals(s.element().key()))
                         .toList();
-        boolean apart =
-                rows.stream().allMatch(s -> s.element() instanceof Element.OfMount)
-                        && (rows.size() <= APART || node.isPresent());
-        double right = columns.mounts().right();
-        double left = columns.nodes().left();
-        if (apart) {
-            for (BoardColumn.Slot row : rows) {
-                double y = onScreen(plan().mounts(), row);
-                for (BoardColumn.Slot to : nodes) {
-                    Style style =
-                            board.cell(row.element(), to.element())
-                                    .map(cell -> Style.of(cell.standing(), 0))
-                                    .orElseGet(() -> style(row.element(), to.element()));
-                    cables.add(new Cable(right, y, left, onScreen(plan().nodes(), to), style));
-                }
-            }
+        if (rows.isEmpty() || nodes.isEmpty()) {
             return;
         }
-        double x = Math.rint(right + (left - right) * 0.45);
-        double middle =
-                nodes.stream().mapToDouble(s -> onScreen(plan().nodes(), s)).average().orElse(0);
+        double right = columns.mounts().right();
+        double left = columns.nodes().left();
+        double x = Math.rint(right + (left - right) * 0.45) + 0.5;
+        List<Cable> branches = new ArrayList<>();
         for (BoardColumn.Slot row : rows) {
-            Style style = style(board.runBadge(row.element()));
-            cables.add(new Cable(x, middle, right, onScreen(plan().mounts(), row), style));
+            double y = onScreen(plan().mounts(), row);
+            branches.add(new Cable(x, y, right, y, style(board.runBadge(row.element()))));
         }
         for (BoardColumn.Slot to : nodes) {
-            Style style = style(board.runBadge(to.element()));
-            cables.add(new Cable(x, middle, left, onScreen(plan().nodes(), to), style));
+            double y = onScreen(plan().nodes(), to);
+            branches.add(new Cable(x, y, left, y, style(rows, to.element())));
         }
+        cables.add(trunk(x, branches));
+        cables.addAll(branches);
+    }
+
+    /// Joins the branches by one vertical line, because separate cables would knot. It has their color if they agree.
+    private static Cable trunk(double x, List<Cable> branches) {
+        DoubleSummaryStatistics ends = branches.stream().mapToDouble(Cable::y1).summaryStatistics();
+        Set<BoardColor> colors =
+                branches.stream().map(c -> c.style().color()).collect(Collectors.toSet());
+        BoardColor color = colors.size() == 1 ? colors.iterator().next() : BoardColor.CABLE;
+        return new Cable(
+                x, ends.getMin(), x, ends.getMax(), new Style(color, SINGLE, true, false, null));
+    }
+
+    /// Returns the style of a node's branch: the state of the only mount there, or else that of the whole node.
+    private Style style(List<BoardColumn.Slot> rows, Element node) {
+        if (rows.size() == 1 && rows.getFirst().element() instanceof Element.OfMount mount) {
+            return board.cell(mount, node)
+                    .map(cell -> Style.of(cell.standing(), 0))
+                    .orElseGet(() -> style(mount, node));
+        }
+        return style(board.runBadge(node));
     }
 
     private boolean leads(Element element, Optional<Object> own) {
@@ -235,10 +243,9 @@ public record Cables(BoardState board, Columns columns, Highlighting light) {
     }
 
     /// Returns the style of a cable without a reload. It ends with a cross if the mount is down at the node.
-    private static Style style(Element mount, Element node) {
+    private static Style style(Element.OfMount m, Element node) {
         boolean down =
-                mount instanceof Element.OfMount m
-                        && m.mount().assessed().state() instanceof MountState.Down d
+                m.mount().assessed().state() instanceof MountState.Down d
                         && d.nodes().contains(node.label());
         return down ? Style.of(CellStatus.DOWN, 0) : Style.plain(SINGLE, true, null);
     }

@@ -14,6 +14,7 @@ import dev.reseat.ui.board.model.Columns;
 import dev.reseat.ui.board.model.DrawnCard;
 import dev.reseat.ui.text.Tone;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Draws the elements of all columns.
@@ -27,10 +28,10 @@ record CardPainter(CardFrame frame) {
         DrawnCard card = frame.board().card(element);
         CardStatus status = card.status();
         List<CardLine> lines = card.lines();
-        double step = frame.board().scrolled().plan().sizes().line() * u;
+        double step = frame.board().scrolled().plan().sizes().line(element) * u;
         double first = y + (h - (lines.size() - 1) * step) / 2;
         if (element instanceof Element.Heading) {
-            texts(lines, b.left(), b.right(), first, step);
+            texts(lines, b.left(), _ -> b.right(), first, step);
             return;
         }
         if (element instanceof Element.OfMore || element instanceof Element.OfRest) {
@@ -40,16 +41,21 @@ record CardPainter(CardFrame frame) {
             frame.box(element, status, b, y, h);
         }
         double left = b.left() + CardWidths.LEFT * u;
-        texts(lines, left, b.right() - CardWidths.right(element) * u, first, step);
+        texts(lines, left, line -> b.right() - CardWidths.right(element, line) * u, first, step);
         if (element.hasInfo()) {
             BoardColor color = frame.board().points(element) ? BoardColor.ACCENT : BoardColor.CABLE;
-            Glyph.INFO.draw(frame.brush(), color, Math.rint(b.right() - 19 * u), first);
+            Glyph.INFO.draw(frame.brush(), color, Math.rint(b.right() - 20 * u), first);
         }
         icon(element, status, left, first);
         socket(element, status, b, y + h / 2);
     }
 
-    private void texts(List<CardLine> lines, double left, double right, double first, double step) {
+    private void texts(
+            List<CardLine> lines,
+            double left,
+            ToDoubleFunction<CardLine> right,
+            double first,
+            double step) {
         BoardCanvas brush = frame.brush();
         for (int i = 0; i < lines.size(); i++) {
             CardLine line = lines.get(i);
@@ -60,7 +66,7 @@ record CardPainter(CardFrame frame) {
                     line.color(),
                     left + line.indent() * brush.unit(),
                     middle);
-            double end = right;
+            double end = right.applyAsDouble(line);
             for (Detail detail : line.details().reversed()) {
                 end -= detail.width(brush.metrics(), brush.unit());
                 switch (detail) {

@@ -22,12 +22,13 @@ public record ElementTooltip(BoardState board) {
                 element instanceof Element.OfNode
                         ? board.model().names().wholeIn(element.label())
                         : "";
-        return Stream.of(
-                        name,
-                        status.run().map(RunBadge::sentence).orElse(""),
-                        element.tooltip(),
-                        age,
-                        changed(element))
+        String run = status.run().map(RunBadge::sentence).orElse("");
+        String reasons = run + element.tooltip();
+        String omitted =
+                board.omitted(element).stream()
+                        .filter(text -> !reasons.contains(text))
+                        .collect(Collectors.joining("\n"));
+        return Stream.of(name, omitted, run, element.tooltip(), age, changed(element))
                 .filter(s -> !s.isEmpty())
                 .collect(Collectors.joining("\n"));
     }

@@ -25,12 +25,11 @@ import java.util.stream.IntStream;
 import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.SeparatorMenuItem;
-import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// A screen with a table. Above the table are title, counts, filter, facets, menus and active filters.
+/// A screen with a table. Above the table are title, counts, filter, facets and menus. Active filters are below it.
 public final class TablePage<R extends Row> extends VBox implements Page {
     private final TableModel<R> model;
     private final TableData<R> data;
@@ -57,12 +56,12 @@ public final class TablePage<R extends Row> extends VBox implements Page {
         table.setAccessibleText(title);
         VBox.setVgrow(table, Priority.ALWAYS);
         PanelWidgets.explain(filter, Messages.text("table.filter.tip", columnNames()));
-        FlowPane tools = new FlowPane(filter, new ViewsMenu(model), columns(), facets());
+        TableTools tools = new TableTools(filter, new ViewsMenu(model), columns(), facets());
         getChildren()
                 .setAll(
                         PanelWidgets.heading(title, tools),
-                        new FilterChips(model, table::openFilter),
-                        table);
+                        table,
+                        new FilterChips(model, table::openFilter));
         model.emptyTextProperty().subscribe(_ -> showPlaceholder());
         data.answers().addListener(_ -> showPlaceholder());
     }

@@ -38,6 +38,23 @@ class BoardStateTest {
     private final BoardKeyboard walk = new BoardKeyboard(large);
 
     @Test
+    void aNoticeAtTheBottomMovesNoColumnOfAScrolledBoard() {
+        BoardState board = Boards.of(SampleCluster.full());
+        board.resize(400, board.widths());
+        board.scroll(200);
+        List<Double> before = scrolled(board);
+
+        board.resize(344, board.widths());
+        assertEquals(before, scrolled(board));
+        board.resize(400, board.widths());
+        assertEquals(before, scrolled(board));
+    }
+
+    private static List<Double> scrolled(BoardState board) {
+        return board.scrolled().plan().lanes().stream().map(board.scrolled()::of).toList();
+    }
+
+    @Test
     void unfoldingShowsTheFirstRowsAndOneThatStandsForTheRest() {
         Boards.group(large, Grouping.PATH);
         large.fold(Boards.group(large, "dns/us/"), true);
@@ -185,12 +202,12 @@ class BoardStateTest {
         assertTrue(said().contains(", collapsed, "), this::said);
         walk.right();
         assertTrue(said().contains(", expanded, "), this::said);
-        assertTrue(Boards.column(large).contains("auth/corp-bababa/"));
+        assertTrue(Boards.column(large).contains("auth/corp-ads01/"));
         walk.along(1);
         walk.left();
         assertEquals("corp-sso", Boards.focus(large));
         walk.left();
-        assertFalse(Boards.column(large).contains("auth/corp-bababa/"));
+        assertFalse(Boards.column(large).contains("auth/corp-ads01/"));
     }
 
     @Test

@@ -4,16 +4,26 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
+import dev.reseat.fakes.FakeRuns;
+import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.SampleCluster;
+import dev.reseat.fakes.TroubledCluster;
+import dev.reseat.reload.Pace;
 import dev.reseat.ui.board.Boards;
 import dev.reseat.ui.board.canvas.FontFace;
 import dev.reseat.ui.board.canvas.TextSizes;
 import dev.reseat.ui.board.content.Element;
+import dev.reseat.ui.board.paint.ElementTooltip;
+import dev.reseat.ui.state.CurrentSnapshot;
+import dev.reseat.ui.state.DetailsHistory;
+import dev.reseat.ui.state.RunView;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +57,7 @@ class BoardTextsTest {
     /// @param width of the board in windows of 900 and 1280 pixels
     @ParameterizedTest
     @CsvSource({"798, 1", "798, 1.9", "846, 1", "846, 1.5"})
-    void everyTextIsWholeAndFits(double width, double unit) {
+    void everyNameIsWholeAndTheTooltipHasWhatDoesNotFit(double width, double unit) {
         BoardState board = Boards.of(similar());
         TextSizes sizes = (face, text) -> text.length() * size(face) * unit;
         CardWidths widths = new CardWidths(Columns.of(width, unit), sizes);
@@ -63,15 +73,58 @@ class BoardTextsTest {
                         assertTrue(
                                 all.contains(bare(element.label())), () -> element.label() + all);
                         status.badge()
-                                .ifPresent(b -> assertTrue(all.contains(bare(b.word())), all));
+                                .ifPresent(b ->
+                                        assertTrue(
+                                                (all + bare(new ElementTooltip(board).of(element)))
+                                                        .contains(bare(b.word())),
+                                                all));
                         for (CardLine line : lines) {
                             assertTrue(
-                                    width(line, sizes, unit) <= widths.lines(element).available(),
+                                    width(line, sizes, unit)
+                                            <= widths.lines(element).available()
+                                                    + (CardWidths.right(element)
+                                                                    - CardWidths.right(
+                                                                            element, line))
+                                                            * unit,
                                     all);
                         }
                         assertEquals(plan.sizes().height(element, lines.size()), slot.height());
                     });
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"440, false", "600, false", "846, false", "440, true", "846, true"})
+    void aCardHasTheSameLinesInEveryState(double width, boolean dense) {
+        CurrentSnapshot snapshots = new CurrentSnapshot(Boards.HERE);
+        BoardState board = Boards.of(SampleCluster.reachable(), new DetailsHistory(), snapshots);
+        board.model().settings().denseProperty().set(dense);
+        board.resize(
+                600,
+                new CardWidths(Columns.of(width, 1), (face, text) -> text.length() * size(face)));
+        Map<Object, Integer> calm = lineCounts(board);
+        FakeRuns runs = FakeRuns.willing();
+        runs.start(
+                Plans.ofAuths(Pace.CAREFUL, "corp", "corp-partners", "corp-ci"),
+                progress -> {
+                    board.model().runProperty().set(Optional.of(RunView.of(progress, List.of())));
+                    assertEquals(calm, lineCounts(board));
+                });
+
+        runs.verified(0).sent(1).done(1).down(1, 3).closed();
+        board.model().runProperty().set(Optional.empty());
+        snapshots.publish(TroubledCluster.snapshot());
+
+        assertEquals(calm, lineCounts(board));
+    }
+
+    private static Map<Object, Integer> lineCounts(BoardState board) {
+        return board.scrolled().plan().lanes().stream()
+                .flatMap(BoardColumn::slots)
+                .map(BoardColumn.Slot::element)
+                .collect(
+                        Collectors.toMap(
+                                Element::key, e -> board.card(e).lines().size(), (one, _) -> one));
     }
 
     private static double width(CardLine line, TextSizes sizes, double unit) {

@@ -22,16 +22,18 @@ class CardLinesTest {
         return new CardLine.Pill(text, Tone.DANGER);
     }
 
-    /// Returns the lines, with their details in brackets.
-    private static List<String> fit(double room, CardLine... lines) {
-        return new CardLines(room, 1, (_, text) -> text.length())
-                .fit(List.of(lines)).stream()
-                        .map(l ->
-                                l.text()
-                                        + l.details().stream()
-                                                .map(CardLinesTest::text)
-                                                .collect(Collectors.joining()))
-                        .toList();
+    private static CardLines room(double width) {
+        return new CardLines(width, 1, (_, text) -> text.length());
+    }
+
+    private static List<String> fit(double width, CardLine name) {
+        return room(width).name(name, 0).stream().map(CardLine::text).toList();
+    }
+
+    /// Returns a line with its details in brackets.
+    private static String said(CardLine line) {
+        return line.text()
+                + line.details().stream().map(CardLinesTest::text).collect(Collectors.joining());
     }
 
     private static String text(CardLine.Detail detail) {
@@ -39,23 +41,30 @@ class CardLinesTest {
     }
 
     @Test
-    void whatFitsStaysOnOneLine() {
-        assertEquals(List.of("auth/corp/[down]"), fit(36, line("auth/corp/", pill("down"))));
+    void aBadgeWithoutRoomBecomesBriefAndThenLosesItsEnd() {
+        CardLine path = line("auth/corp/");
+        CardLine.Pill down = pill("down on bao-3");
+
+        assertEquals("auth/corp/[down on bao-3]", said(room(45).withBadge(path, down, "down")));
+        assertEquals("auth/corp/[down]", said(room(44).withBadge(path, down, "down")));
+        assertEquals("auth/corp/[do…]", said(room(35).withBadge(path, down, "down")));
     }
 
     @Test
-    void aBadgeWithoutRoomStandsBelowThePath() {
-        assertEquals(List.of("auth/corp/", "[down]"), fit(35, line("auth/corp/", pill("down"))));
-        assertEquals(
-                List.of("auth/corp/[x]", "[down]"),
-                fit(35, line("auth/corp/", ICON, pill("down"))));
+    void aMarkWithoutRoomIsLeftOut() {
+        CardLine down = line("auth/corp/", pill("down"));
+
+        assertEquals("auth/corp/[x][down]", said(room(52).withFitting(down, List.of(ICON))));
+        assertEquals("auth/corp/[down]", said(room(51).withFitting(down, List.of(ICON))));
     }
 
     @Test
-    void aDetailWithoutRoomMovesToTheNextLineOfTheCard() {
+    void onlyTheFirstLineOfANameLeavesRoomForTheBadge() {
         assertEquals(
-                List.of("postgresql-plugin", "2 mounts[v1]"),
-                fit(33, line("postgresql-plugin", pill("v1")), line("2 mounts")));
+                List.of("tenants/", "europe/payments/"),
+                room(16).name(line("tenants/europe/payments/"), 6).stream()
+                        .map(CardLine::text)
+                        .toList());
     }
 
     @Test
@@ -91,15 +100,20 @@ class CardLinesTest {
     }
 
     @Test
-    void aBadgeWiderThanTheCardBreaksToo() {
+    void aStateInTwoLinesHasThemWhateverItsLength() {
+        for (String state : List.of("done", "not reachable from here at all")) {
+            assertEquals(2, room(14).stateInTwo(line(state)).size());
+        }
         assertEquals(
-                List.of("a/", "[v1.2.3]", "[down on]", "[bao-3]"),
-                fit(25, line("a/", pill("v1.2.3 · down on bao-3"))));
+                List.of("not reachable", "from here"),
+                room(14).stateInTwo(line("not reachable from here")).stream()
+                        .map(CardLine::text)
+                        .toList());
     }
 
     /// Without this limit, a loop would never end.
     @Test
     void aCardNarrowerThanALetterStillShowsIt() {
-        assertEquals(List.of("a", "b", "[c]"), fit(0.5, line("ab", pill("c"))));
+        assertEquals(List.of("a", "b"), fit(0.5, line("ab")));
     }
 }

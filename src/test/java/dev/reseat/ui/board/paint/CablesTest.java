@@ -117,11 +117,24 @@ class CablesTest {
         assertEquals(1, light.of(mount));
         assertTrue(light.of(sibling) < 1);
         assertEquals(
-                1 + 5,
+                1 + 2 + 5,
                 cables(board).stream().filter(c -> c.style().lights()).count(),
-                "to its plugin and to each node");
+                "to its plugin, to the trunk, along it, and to each node");
         PluginName sso = ((Element.OfMount) mount).mount().plugin();
         assertEquals(1, light.of(Boards.element(board, sso)));
+    }
+
+    @Test
+    void cablesToTheNodesCannotKnot() {
+        BoardState board = Boards.of(SampleCluster.full());
+        board.point(Optional.of(Boards.element(board, MountPath.auth("corp"))));
+
+        List<Cables.Cable> toNodes =
+                cables(board).stream().filter(c -> c.x1() > COLUMNS.mounts().right()).toList();
+
+        assertEquals(1, toNodes.stream().filter(c -> c.x1() == c.x2()).count(), "one trunk");
+        assertEquals(
+                1 + 5, toNodes.stream().filter(c -> c.y1() == c.y2()).count(), "level branches");
     }
 
     /// On Vault and older OpenBao, standbys run no plugins.
@@ -133,7 +146,7 @@ class CablesTest {
                         .plan()
                         .slot(MountPath.auth("corp"))
                         .map(BoardColumn.Slot::element));
-        assertEquals(1 + 1, cables(board).stream().filter(c -> c.style().lights()).count());
+        assertEquals(1 + 2 + 1, cables(board).stream().filter(c -> c.style().lights()).count());
     }
 
     @Test
