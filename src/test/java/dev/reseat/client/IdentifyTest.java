@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.snapshot.Node;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -75,6 +76,25 @@ class IdentifyTest {
                 played.server().asked().stream()
                         .skip(before)
                         .allMatch(r -> r.getHeaders().get("X-Vault-Token") == null));
+    }
+
+    @Test
+    void aHandoverBetweenTheHealthAndTheListIsSeen() {
+        Cluster.Identified nodes = cluster.identify();
+        PlayedCluster.health(played.server(), true);
+        PlayedCluster.health(standby, false);
+        played.answer(
+                "sys/ha-status",
+                PlayedCluster.nodes(
+                        PlayedCluster.node("one", played.server().address(), false),
+                        PlayedCluster.node("two", standby.address(), true)));
+
+        assertEquals(
+                List.of("two"),
+                nodes.readNodes().known().orElseThrow().stream()
+                        .filter(Node::active)
+                        .map(Node::name)
+                        .toList());
     }
 
     @Test

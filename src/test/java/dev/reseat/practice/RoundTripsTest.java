@@ -1,6 +1,5 @@
 package dev.reseat.practice;
 
-import java.util.concurrent.locks.LockSupport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -32,6 +31,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,7 +58,7 @@ class RoundTripsTest {
         @Override
         public void pause(Duration time) {
             // Lets the threads run that the caller polls.
-            LockSupport.parkNanos(1);
+            LockSupport.parkNanos(1_000_000);
         }
     }
 

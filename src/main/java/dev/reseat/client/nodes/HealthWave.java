@@ -6,6 +6,7 @@ import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.wave.Wave;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.databind.JsonNode;
@@ -20,7 +21,11 @@ final class HealthWave implements AutoCloseable {
     private final Set<NodeAddress> taken = ConcurrentHashMap.newKeySet();
 
     /// @param arrived by [System#nanoTime()]
-    private record Answer(JsonNode health, long arrived) {}
+    private record Answer(JsonNode health, long arrived) {
+        boolean fresh() {
+            return System.nanoTime() - arrived < NodeHealth.SLOW.toNanos();
+        }
+    }
 
     /// Begins to ask.
     HealthWave(NodeHealth health, NodeHealth.Source source, Set<NodeAddress> addresses) {
@@ -31,26 +36,39 @@ final class HealthWave implements AutoCloseable {
         }
     }
 
-    /// Returns the health of an address. Asks now if the wave's answer is missing, taken, or outdated by a slow list of nodes.
+    /// Returns the health of an address. Asks now if the wave's answer is missing, taken, or outdated.
     JsonNode take(NodeAddress at) throws RequestFailedException {
         var reading = asked.get(at);
         if (reading == null || !taken.add(at)) {
             return health.of(at, source);
         }
         Answer answer = reading.get();
-        return System.nanoTime() - answer.arrived() < NodeHealth.SLOW.toNanos()
-                ? answer.health()
-                : health.of(at, source);
+        return answer.fresh() ? answer.health() : health.of(at, source);
     }
 
-    /// Returns true if a node of this cluster has answered there. A sealed one doesn't tell its cluster's ID.
+    /// Lets [#take] ask every address again.
+    void discard() {
+        taken.addAll(asked.keySet());
+    }
+
+    /// Returns true if a node of this cluster has just answered there. A sealed one doesn't tell its cluster's ID.
     boolean identified(NodeAddress at) {
+        return answer(at)
+                .filter(a -> a.fresh() && ServerFacts.seal(a.health()) == SealStatus.UNSEALED)
+                .isPresent();
+    }
+
+    /// Returns true if an address has answered long before the slowest one.
+    boolean aged(NodeAddress at) {
+        return answer(at).filter(a -> !a.fresh()).isPresent();
+    }
+
+    private Optional<Answer> answer(NodeAddress at) {
         var reading = asked.get(at);
         try {
-            return reading != null
-                    && ServerFacts.seal(reading.get().health()) == SealStatus.UNSEALED;
+            return reading == null ? Optional.empty() : Optional.of(reading.get());
         } catch (RequestFailedException _) {
-            return false;
+            return Optional.empty();
         }
     }
 

@@ -112,10 +112,13 @@ public final class NodesReader {
             asked.add(addresses.entry());
         }
         // Probes come next, and find these connections open.
-        try (HealthWave known =
-                new HealthWave(health, healthThrough(client.onProbeConnections()), asked)) {
-            return new Identified(known);
+        HealthWave known =
+                new HealthWave(health, healthThrough(client.onProbeConnections()), asked);
+        known.close();
+        if (known.aged(addresses.entry())) {
+            checkOwnCluster();
         }
+        return new Identified(known);
     }
 
     /// The nodes' answers to [#identify()].
@@ -301,6 +304,10 @@ public final class NodesReader {
             throws RequestFailedException {
         Listed listed = list.read();
         long listedAt = System.nanoTime();
+        if (!leaders(listed.nodes()).equals(leaders(known()))) {
+            // The lead may have moved after the nodes have told their roles.
+            known.discard();
+        }
         List<NodeAddress> standbys =
                 listed.nodes().stream().filter(this::isUsualStandby).map(Node::asked).toList();
         try (Wave wave = new Wave()) {
@@ -310,6 +317,10 @@ public final class NodesReader {
             listedOnce = true;
             return new Listed(withoutLeader(nodes), listed.denied());
         }
+    }
+
+    private static List<NodeAddress> leaders(List<Node> nodes) {
+        return nodes.stream().filter(Node::active).map(Node::apiAddress).toList();
     }
 
     /// Returns true for a standby that is asked at its listed address, and had no trouble there.

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// Finds the node that is active after a change. If standbys run no plugins, the results of a run follow it.
 record ActiveNodeTracker(Cluster cluster, EventRecorder recorder, RunClock clock) {
@@ -56,11 +57,20 @@ record ActiveNodeTracker(Cluster cluster, EventRecorder recorder, RunClock clock
         return changed;
     }
 
+    /// Records a change of the active node on any server. Returns true if there was one.
+    ///
+    /// @param listed a reading of the nodes; if it has failed, no active node is waited for where standbys run plugins
+    boolean catchUp(Supplier<Part<List<Node>>> listed, Executor threads, BooleanSupplier watching) {
+        return recorder.run().plan().followsActive()
+                ? follow(threads, watching)
+                : noticeChange(listed, watching);
+    }
+
     /// Records a change of the active node where standbys run plugins too. The new one has restarted them all. Returns true if
     /// there was one.
-    boolean noticeChange(BooleanSupplier watching) {
+    private boolean noticeChange(Supplier<Part<List<Node>>> listed, BooleanSupplier watching) {
         Optional<PlannedNode> planned = plannedActive();
-        if (planned.isEmpty() || new RateLimit(clock).part(cluster::readNodes).known().isEmpty()) {
+        if (planned.isEmpty() || listed.get().known().isEmpty()) {
             return false;
         }
         Optional<Node> active = await(_ -> true, watching);
@@ -71,7 +81,7 @@ record ActiveNodeTracker(Cluster cluster, EventRecorder recorder, RunClock clock
         return true;
     }
 
-    /// Returns true if a reading of the nodes leaves nothing to [#follow] or to [#noticeChange].
+    /// Returns true if a reading of the nodes leaves nothing to [#catchUp] with.
     boolean isUndisturbed(Part<List<Node>> listed) {
         Optional<Node> active = active(listed);
         if (recorder.run().plan().followsActive()) {

@@ -34,6 +34,7 @@ final class DriftCheck {
     private final Executor threads;
     private final Map<Integer, HangBudget> hangBudgets;
     private final Step step;
+    private boolean probes = true;
     private final Queue<String> differences = new ConcurrentLinkedQueue<>();
     private final Queue<String> settings = new ConcurrentLinkedQueue<>();
     private final Queue<String> unread = new ConcurrentLinkedQueue<>();
@@ -53,6 +54,13 @@ final class DriftCheck {
         this.step = step;
     }
 
+    /// Returns a new check that only compares the asked node with the plan. It follows one that has probed all nodes.
+    DriftCheck withoutProbes() {
+        DriftCheck again = new DriftCheck(readings, recorder, threads, hangBudgets, step);
+        again.probes = false;
+        return again;
+    }
+
     List<Question<?>> questions() {
         List<Question<?>> questions = new ArrayList<>();
         nodes().forEach(n -> questions.addAll(watcher(n).questionsBefore(hangBudget(n))));
@@ -64,7 +72,9 @@ final class DriftCheck {
     private List<Integer> nodes() {
         ReloadPlan plan = recorder.run().plan();
         return step.nodes().stream()
-                .filter(n -> plan.nodes().get(n).unseen() == null || n == plan.askedNode(step))
+                .filter(n ->
+                        n == plan.askedNode(step)
+                                || (probes && plan.nodes().get(n).unseen() == null))
                 .toList();
     }
 
@@ -73,7 +83,9 @@ final class DriftCheck {
     }
 
     private HangBudget hangBudget(int node) {
-        return hangBudgets.computeIfAbsent(node, _ -> new HangBudget());
+        return probes
+                ? hangBudgets.computeIfAbsent(node, _ -> new HangBudget())
+                : HangBudget.spent();
     }
 
     private void look(int node) {

@@ -49,25 +49,37 @@ record FinalCheck(
         // A step that stops the run has just checked everything.
         boolean surveyed = StopConditions.after(recorder.run(), last.get().number()).isPresent();
         boolean whole = recorder.run().finished() && recorder.run().cells().counts().failed() == 0;
-        if (!surveyed && whole) {
+        if (!surveyed && whole && inWaves()) {
             survey.before(last.get());
-        }
-        if (surveyed || whole) {
-            // The lead is read after the evidence, which counts only if the same node still has it.
-            Look look = look();
-            if (tracker.isUndisturbed(look.listed())) {
-                inspect(look, watching);
-                return;
-            }
+            inspect(lookAfterEvidence(tracker, watching), watching);
+            return;
         }
         boolean changed =
-                plan.followsActive()
-                        ? tracker.follow(threads, watching)
-                        : tracker.noticeChange(watching);
+                tracker.catchUp(() -> new Readings(cluster, clock).part(NODES), threads, watching);
         if (changed || (!surveyed && !whole)) {
             survey.everything();
+        } else if (!surveyed) {
+            survey.before(last.get());
         }
         inspect(look(), watching);
+    }
+
+    /// A token with limited uses reads the lead first, because the evidence may take its last use.
+    private boolean inWaves() {
+        return !recorder.run().plan().says(Check.Code.TOKEN_USES_LIMITED);
+    }
+
+    /// The evidence counts only if the same node still leads. That reading also serves the inspection.
+    private Look lookAfterEvidence(ActiveNodeTracker tracker, BooleanSupplier watching) {
+        Look first = look();
+        Look look = first.listed().known().isEmpty() ? look() : first;
+        if (tracker.isUndisturbed(look.listed())) {
+            return look;
+        }
+        if (tracker.catchUp(look::listed, threads, watching)) {
+            survey.everything();
+        }
+        return look();
     }
 
     private Look look() {
@@ -79,7 +91,7 @@ record FinalCheck(
         Readings readings = new Readings(cluster, clock);
         List<Question<?>> questions = new ArrayList<>(List.of(NODES));
         questions.addAll(new SettingsReader(readings, recorder.run(), threads).questions());
-        if (!plan.says(Check.Code.TOKEN_USES_LIMITED)) {
+        if (inWaves()) {
             readings.askAhead(questions, threads);
         }
         return new Look(readings.part(NODES), readings);

@@ -10,6 +10,13 @@ final class HangBudget {
 
     private final AtomicInteger left = new AtomicInteger(MOST);
 
+    /// Returns a budget that allows no probe.
+    static HangBudget spent() {
+        HangBudget none = new HangBudget();
+        none.end();
+        return none;
+    }
+
     boolean lasts() {
         return left.get() > 0;
     }

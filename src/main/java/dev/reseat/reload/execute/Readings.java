@@ -38,7 +38,7 @@ final class Readings {
     private final AtomicInteger pauses = new AtomicInteger();
     private final Map<Question<?>, Timed<?>> ahead = new ConcurrentHashMap<>();
     private volatile @Nullable Timed<Cluster.Identified> identified;
-    private volatile int pausesBeforeWave;
+    private volatile boolean waited;
 
     /// Arrival of the newest answer that a check has used, and of the newest that was no probe.
     private Duration newest;
@@ -81,6 +81,7 @@ final class Readings {
             @Override
             public void pause(Duration time) {
                 pauses.incrementAndGet();
+                waited = true;
                 clock.pause(time);
             }
         };
@@ -98,7 +99,7 @@ final class Readings {
     void askAhead(List<Question<?>> questions, Executor threads) {
         ahead.clear();
         Cluster.Identified nodes = identifiedNodes();
-        pausesBeforeWave = pauses.get();
+        waited = false;
         try (Wave wave = new Wave(threads)) {
             for (Question<?> question : fitting(questions, nodes)) {
                 wave.run(() -> askAhead(question, nodes));
@@ -122,8 +123,7 @@ final class Readings {
         Timed<Cluster.Identified> first =
                 Objects.requireNonNullElseGet(identified, () -> timed(cluster::identify));
         identified = null;
-        // A node that hangs has let the others' answers age. It isn't waited for twice.
-        return first.pauses() == pauses.get() && isFresh(first.asked(), clock.elapsed())
+        return first.pauses() == pauses.get() && isFresh(first.arrived(), clock.elapsed())
                 ? first.answer()
                 : cluster.identify();
     }
@@ -145,9 +145,14 @@ final class Readings {
         return fitting;
     }
 
-    /// Returns true if a check has paused since the last wave.
-    boolean paused() {
-        return pauses.get() != pausesBeforeWave;
+    /// Returns true if a check has paused since the last wave, or has had a slow answer. The client waits out a rate limit so.
+    boolean waited() {
+        return waited;
+    }
+
+    /// Drops all answers of the wave, because somebody else is changing the mounts.
+    void discard() {
+        ahead.clear();
     }
 
     /// Reads a part, and waits out a rate limit.
@@ -175,11 +180,15 @@ final class Readings {
                 early != null && holds(question, early)
                         ? early
                         : timed(() -> question.ask(cluster));
-        used(question, answer.arrived());
+        used(question, answer);
         return answer;
     }
 
-    private synchronized void used(Question<?> question, Duration arrived) {
+    private synchronized void used(Question<?> question, Timed<?> answer) {
+        Duration arrived = answer.arrived();
+        if (!isFresh(answer.asked(), arrived)) {
+            waited = true;
+        }
         newest = Collections.max(List.of(newest, arrived));
         if (!(question instanceof Question.OfProbe)) {
             newestReading = Collections.max(List.of(newestReading, arrived));
@@ -191,7 +200,7 @@ final class Readings {
         Duration before = question instanceof Question.AtNode<?> ? newestReading : newest;
         // A failed probe can leave a process behind, and some errors show only once.
         boolean unrepeatable = early.answer() instanceof Probe.Down;
-        return early.pauses() == pauses.get() && (unrepeatable || isFresh(early.arrived(), before));
+        return unrepeatable || (early.pauses() == pauses.get() && isFresh(early.arrived(), before));
     }
 
     private static boolean isFresh(Duration since, Duration now) {

@@ -66,6 +66,7 @@ record RunningReloads(Readings readings) {
         while (!running.isEmpty()
                 && watching.getAsBoolean()
                 && clock.elapsed().minus(begun).compareTo(LONGEST) < 0) {
+            readings.discard();
             clock.pause(PAUSE);
             running = running(step);
         }

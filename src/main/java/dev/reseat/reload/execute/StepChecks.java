@@ -43,13 +43,16 @@ final class StepChecks {
     ///
     /// @param wanted false once the user has stopped the run, which ends any wait
     Optional<Stop> reasonToStop(BooleanSupplier wanted) {
-        Optional<Stop> stop = awaitVersions(wanted).or(() -> check(wanted));
-        if (stop.isEmpty() && readings.paused() && inWaves() && wanted.getAsBoolean()) {
-            // The checks before the wait are outdated.
-            stop = check(wanted);
-        }
+        DriftCheck drift = new DriftCheck(readings, recorder, threads, hangBudgets, step);
+        List<Question<?>> neighbors =
+                step.number() == 0 ? survey.neighborProbes(plan().nodes()) : List.of();
+        Optional<Stop> stop = awaitVersions(wanted).or(() -> check(drift, neighbors, wanted));
         if (stop.isEmpty() && step.number() == 0) {
             survey.probeNeighbors(plan().nodes(), readings);
+        }
+        if (stop.isEmpty() && readings.waited() && inWaves() && wanted.getAsBoolean()) {
+            // The checks before the wait are outdated.
+            stop = check(drift.withoutProbes(), List.of(), wanted);
         }
         return stop;
     }
@@ -70,19 +73,18 @@ final class StepChecks {
         }
     }
 
-    private Optional<Stop> check(BooleanSupplier wanted) {
+    /// @param later questions that join the wave, for a caller that asks them after the checks
+    private Optional<Stop> check(
+            DriftCheck drift, List<Question<?>> later, BooleanSupplier wanted) {
         Preconditions preconditions = new Preconditions(readings, plan());
         RunningReloads running = new RunningReloads(readings);
-        DriftCheck drift = new DriftCheck(readings, recorder, threads, hangBudgets, step);
         if (inWaves()) {
             List<Question<?>> questions = new ArrayList<>(Preconditions.QUESTIONS);
             questions.addAll(RunningReloads.questions(step));
             // Whole lists come between these and the rest, whose answers would be outdated by then.
             if (!step.byName()) {
                 questions.addAll(drift.questions());
-                if (step.number() == 0) {
-                    questions.addAll(survey.neighborProbes(plan().nodes()));
-                }
+                questions.addAll(later);
             }
             readings.askAhead(questions, threads);
         }

@@ -1,6 +1,7 @@
 package dev.reseat.reload.execute;
 
 import static dev.reseat.fakes.Example.known;
+import static dev.reseat.fakes.Plans.NEW;
 import static dev.reseat.fakes.Plans.OLD;
 import static dev.reseat.fakes.ScriptedCluster.own;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -59,11 +60,14 @@ class StepChecksTest {
 
     @Test
     void eachFactIsReadOnce() throws Exception {
+        // Nothing follows the checks if the intent can't be written.
+        stage.journal.failFrom(1);
+
         stage.run(cluster, plan);
 
-        for (String call : List.of("token", "nodes", "read", "probe")) {
-            assertEquals(1, beforeReload(call), call);
-        }
+        assertEquals(
+                List.of("nodes", "probe bao-0 docs-0/", "read bao-0 docs-0/", "token"),
+                cluster.calls().stream().sorted().toList());
     }
 
     @Test
@@ -104,7 +108,7 @@ class StepChecksTest {
     }
 
     @Test
-    void aSlowProbeIsSentOnceAndOutdatesNoEarlierCheck() throws Exception {
+    void aSlowProbeIsSentOnce() throws Exception {
         cluster.probes((_, _, _) -> {
             stage.clock.pause(Duration.ofSeconds(9));
             return RecordedCalls.SERVES;
@@ -112,9 +116,65 @@ class StepChecksTest {
 
         stage.run(cluster, plan);
 
+        assertEquals(1, beforeReload("probe"));
+    }
+
+    /// The client waits out a rate limit inside a reading.
+    @Test
+    void afterASlowAnswerTheLeadIsCheckedAgain() throws Exception {
+        cluster.nodes(() -> passed(10) ? OTHER_LEADER : known(Example.threeNodes()))
+                .probes((_, _, _) -> {
+                    stage.clock.pause(Duration.ofSeconds(40));
+                    return RecordedCalls.SERVES;
+                });
+
+        assertEquals(Stop.Code.NODES_CHANGED, stop(stage.run(cluster, plan)));
+        assertEquals(List.of(), cluster.sends());
+    }
+
+    @Test
+    void waitingForAStandbyRepeatsNoFailedProbe() throws Exception {
+        ReloadPlan global = SimulatedRun.global(1);
+        ScriptedCluster lagging =
+                stage.cluster(global)
+                        .reads((node, _, since) ->
+                                node.equals("bao-2")
+                                        ? new MountReading.Own(OLD, OLD.version(), "")
+                                        : own(since == null ? OLD : NEW))
+                        .probes((_, _, since) ->
+                                since == null ? RecordedCalls.DOWN : RecordedCalls.SERVES);
+
+        stage.run(lagging, global);
+
+        assertEquals(1, lagging.sends().size());
         assertEquals(
-                List.of(1L, 1L, 1L),
-                List.of(beforeReload("probe"), beforeReload("read"), beforeReload("nodes")));
+                3,
+                lagging.calls().stream()
+                        .takeWhile(c -> !c.startsWith("reload"))
+                        .filter(c -> c.startsWith("probe"))
+                        .count());
+    }
+
+    @Test
+    void aLimitedTokenReadsTheLeadBeforeTheLastProbesTakeItsUses() throws Exception {
+        ReloadPlan limited = limited(SimulatedRun.local(2));
+        ScriptedCluster scripted = stage.cluster(limited);
+
+        stage.run(scripted, limited);
+
+        List<String> calls = scripted.calls();
+        List<String> last = calls.subList(calls.lastIndexOf("answered"), calls.size());
+        assertTrue(last.indexOf("nodes") < last.indexOf("read bao-0 docs-0/"), last::toString);
+    }
+
+    private static ReloadPlan limited(ReloadPlan plan) {
+        return plan.with(
+                plan.origin(),
+                List.of(
+                        new Check(
+                                Check.Level.WARNING,
+                                Check.Code.TOKEN_USES_LIMITED,
+                                "40 uses left")));
     }
 
     @Test
@@ -179,14 +239,7 @@ class StepChecksTest {
 
     @Test
     void aLimitedTokenSpendsNoUseOnChecksAfterTheOneThatStops() throws Exception {
-        ReloadPlan limited =
-                plan.with(
-                        plan.origin(),
-                        List.of(
-                                new Check(
-                                        Check.Level.WARNING,
-                                        Check.Code.TOKEN_USES_LIMITED,
-                                        "40 uses left")));
+        ReloadPlan limited = limited(plan);
         ScriptedCluster changed = stage.cluster(limited).nodes(() -> OTHER_LEADER);
 
         stage.run(changed, limited);
