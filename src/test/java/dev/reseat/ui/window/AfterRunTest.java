@@ -89,6 +89,13 @@ class AfterRunTest {
                 window.laidOut();
                 double top = find(window, "#mounts-table").localToScene(0, 0).getY();
 
+                Node facets = find(window, ".page .segmented");
+                assertEquals(
+                        12,
+                        top - facets.localToScene(facets.getLayoutBounds()).getMaxY(),
+                        3,
+                        "no hole");
+
                 window.show(TroubledCluster.snapshot()).laidOut();
 
                 assertEquals(

@@ -17,7 +17,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Region;
 
-/// Shows the active filters above the table, one chip per column, with buttons to remove one or all. Also shows how many rows
+/// Shows the active filters below the table, one chip per column, with buttons to remove one or all. Also shows how many rows
 /// remain. Hidden while no filter is active.
 final class FilterChips extends FlowPane {
     private final String screen;

@@ -35,9 +35,10 @@ final class TableTools extends WrappingPane {
         return snapSizeY(getChildren().stream().mapToDouble(n -> n.prefHeight(-1)).max().orElse(0));
     }
 
+    /// Takes any width, because an HBox asks for the height at no more than the preferred one.
     @Override
     protected double computePrefWidth(double height) {
-        return 0;
+        return Short.MAX_VALUE;
     }
 
     @Override
