@@ -8,12 +8,14 @@ import dev.reseat.practice.SimulatedServer;
 import dev.reseat.reload.Verdict;
 import dev.reseat.tour.TourStage;
 import dev.reseat.ui.kit.desktop.FileQuestion;
+import dev.reseat.ui.reload.model.ReloadModel;
 import dev.reseat.ui.reload.model.ReloadState;
 import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.plugins.MountPath;
 import java.nio.file.Path;
 import java.util.List;
 import javafx.application.Platform;
+import javafx.scene.control.ButtonBase;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,12 +78,7 @@ class MoveInPracticeTest {
                                 app.reload().stateProperty().get() instanceof ReloadState.Planning p
                                         && !p.plan().fails());
             }
-            // A plan that is still being made would outdate the confirmation.
-            stage.await(
-                    "the plan is current",
-                    () -> OpenProgram.hasRead(app.model()) && !app.reload().planning());
-            stage.press("reload-review");
-            stage.press("reload-confirm-send");
+            confirm(stage, app, window);
             stage.await(
                     "the verdict",
                     () -> app.reload().stateProperty().get() instanceof ReloadState.Ended);
@@ -91,6 +88,38 @@ class MoveInPracticeTest {
             Verdict verdict =
                     app.reload().shownProperty().get().orElseThrow().run().verdict().orElseThrow();
             assertEquals(Verdict.Word.VERIFIED, verdict.word(), verdict::sentence);
+        }
+    }
+
+    /// Reviews again if the plan changes meanwhile. A refresh reads the new version's file name last, and the plan quotes it.
+    private static void confirm(TourStage stage, App app, Window window) throws Exception {
+        ReloadModel reload = app.reload();
+
+        stage.await(
+                "the run begins",
+                () -> {
+                    switch (reload.stateProperty().get()) {
+                        case ReloadState.Planning _
+                                when OpenProgram.hasRead(app.model()) && !reload.planning() ->
+                                fire(window, "#reload-review");
+                        case ReloadState.Confirming c ->
+                                fire(
+                                        window,
+                                        c.newer().isEmpty()
+                                                ? "#reload-confirm-send"
+                                                : "#reload-confirm-cancel");
+                        case ReloadState.Running _, ReloadState.Ended _ -> {
+                            return true;
+                        }
+                        default -> {}
+                    }
+                    return false;
+                });
+    }
+
+    private static void fire(Window window, String id) {
+        if (window.scene().lookup(id) instanceof ButtonBase button) {
+            button.fire();
         }
     }
 
