@@ -5,6 +5,7 @@ import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.ProcessKey;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,12 +31,14 @@ public record SharedProcess(
 
     /// Returns true if a mount belongs to this process while it runs a build.
     public boolean holds(PlannedMount mount, PluginBuild build) {
-        return is(mount.path().type(), mount.plugin(), build);
+        return key().equals(ProcessKey.of(mount.path(), mount.plugin(), build));
     }
 
     /// Returns true if a failure is one of this version.
     public boolean hasFailed(FailedReload failure) {
-        return is(failure.type(), failure.plugin(), failure.tried()) && !failure.unanswered();
+        ProcessKey tried =
+                new ProcessKey(failure.type(), failure.plugin(), failure.tried().version());
+        return key().equals(tried) && !failure.unanswered();
     }
 
     /// Returns a copy with those of some failures that may have come after a start of this version, the first for each node.
@@ -51,7 +54,7 @@ public record SharedProcess(
         return new SharedProcess(type, plugin, version, others, List.copyOf(own.values()));
     }
 
-    private boolean is(PluginType otherType, String otherPlugin, PluginBuild build) {
-        return type == otherType && plugin.equals(otherPlugin) && version.equals(build.version());
+    private ProcessKey key() {
+        return new ProcessKey(type, plugin, version);
     }
 }

@@ -12,11 +12,11 @@ import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.PluginBuild;
-import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.ExternalMounts.Row;
+import dev.reseat.vault.snapshot.ProcessKey;
 import dev.reseat.vault.traits.ServerTraits;
 import java.time.Instant;
 import java.util.HashSet;
@@ -33,8 +33,7 @@ import org.jspecify.annotations.Nullable;
 /// @param besideUnread the failed mounts whose process may have neighbors that weren't read
 public record ExposedNeighbors(Set<MountLocation> mounts, Set<MountLocation> besideUnread) {
     /// @param node null if only the active node runs plugins
-    private record PluginProcess(
-            @Nullable NodeAddress node, PluginType type, String plugin, String version) {}
+    private record PluginProcess(@Nullable NodeAddress node, ProcessKey key) {}
 
     /// A mount that has failed at a node, and may still hold its process there.
     private record Holder(MountLocation mount, String node, PluginProcess process) {}
@@ -148,7 +147,8 @@ public record ExposedNeighbors(Set<MountLocation> mounts, Set<MountLocation> bes
                 && (down.noBackend() || Probe.Down.tainted(down.words()))) {
             return false;
         }
-        return seen == null || (!traits.failed(seen) && seen.version().equals(process.version()));
+        return seen == null
+                || (!traits.failed(seen) && seen.version().equals(process.key().version()));
     }
 
     /// Returns true if the mounts of all namespaces have been read at a node since a run has ended.
@@ -161,15 +161,13 @@ public record ExposedNeighbors(Set<MountLocation> mounts, Set<MountLocation> bes
 
     private static PluginProcess process(
             @Nullable NodeAddress node, PlannedMount mount, PluginBuild build) {
-        return new PluginProcess(node, mount.path().type(), mount.plugin(), build.version());
+        return new PluginProcess(node, ProcessKey.of(mount.path(), mount.plugin(), build));
     }
 
     private static PluginProcess process(Row row, boolean standbysRun) {
         return new PluginProcess(
                 standbysRun ? row.node() : null,
-                row.mount().path().type(),
-                row.plugin(),
-                row.running().version());
+                ProcessKey.of(row.mount().path(), row.plugin(), row.running()));
     }
 
     /// Returns those that a plan may restart.

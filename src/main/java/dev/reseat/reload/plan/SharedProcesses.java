@@ -10,43 +10,42 @@ import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;
-import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
-import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.ExternalMounts.Row;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
 import dev.reseat.vault.snapshot.Node;
-import dev.reseat.vault.traits.ServerTraits.AfterFailure;
+import dev.reseat.vault.snapshot.ProcessKey;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Finds the plugin processes that a planned mount may share with others, in any namespace.
-///
-/// Compares names and versions, not builds. Mount tables show an empty or old sha256 after a failed reload. They also do
-/// after a neighbor has moved to another binary of the same version.
+/// Finds the plugin processes that a planned mount may share with others, in any namespace. [ProcessKey] decides who shares.
 public final class SharedProcesses {
-    private final ReloadPlan plan;
-    private final List<Row> rows;
-    private final Set<MountPath> planned;
 
-    private record PluginProcess(NodeAddress node, PluginType type, String plugin, String version) {
-        static PluginProcess of(Row row) {
-            return new PluginProcess(
-                    row.node(), row.mount().path().type(), row.plugin(), row.running().version());
-        }
+    private final List<Member> members;
+    private final Set<MountLocation> planned;
+
+    /// A mount that holds a process at a node.
+    record Member(NodeAddress node, MountLocation mount, ProcessKey process) {}
+
+    SharedProcesses(Assessment assessment, ReloadPlan plan) {
+        this.members =
+                reached(assessment, plan).stream()
+                        .flatMap(row -> member(row, plan).stream())
+                        .toList();
+        this.planned = plan.mounts().stream().map(plan::locate).collect(toSet());
     }
 
-    private SharedProcesses(Assessment assessment, ReloadPlan plan) {
-        this.plan = plan;
-        this.rows = reached(assessment, plan).stream().filter(this::hasProcess).toList();
-        this.planned = plan.mounts().stream().map(PlannedMount::path).collect(toSet());
+    private static Optional<Member> member(Row row, ReloadPlan plan) {
+        return ProcessKey.held(row.mount().path(), row.plugin(), row.running(), plan.traits())
+                .map(process -> new Member(row.node(), row.mount(), process));
     }
 
     static List<SharedProcess> of(Assessment assessment, ReloadPlan plan) {
@@ -54,7 +53,10 @@ public final class SharedProcesses {
         // Notes count too: neither time nor a restart removes a cause.
         List<FailedReload> open =
                 Stream.concat(known.standing().stream(), known.old().stream()).toList();
-        return new SharedProcesses(assessment, plan).ended().map(p -> p.after(open)).toList();
+        SharedProcesses processes = new SharedProcesses(assessment, plan);
+        return processes.ended().values().stream()
+                .map(all -> processes.shared(all).after(open))
+                .toList();
     }
 
     /// Returns true if the canary keeps its version, and so restarts a process that later mounts of the plan may share.
@@ -106,44 +108,30 @@ public final class SharedProcesses {
         return rows;
     }
 
-    /// Returns false for mounts that stay dead after a failed reload. OpenBao 2.7.2 shows neither version nor sha256 for
-    /// them.
-    private boolean hasProcess(Row row) {
-        return plan.traits().afterFailure() != AfterFailure.STAYS_DEAD
-                || !plan.traits().failed(row.running());
-    }
-
-    private boolean inside(Row row) {
-        return row.mount().namespace().equals(plan.origin().namespace())
-                && planned.contains(row.mount().path());
-    }
-
-    /// Finds the versions that a planned mount leaves. The process that it joins keeps running, and so does an older
-    /// binary of that version (seen on OpenBao 2.6.1 and 2.7.2).
-    private Stream<SharedProcess> ended() {
-        Set<PluginProcess> stopped =
-                rows.stream().filter(this::inside).map(PluginProcess::of).collect(toSet());
-        Map<List<Object>, List<Row>> byVersion = new LinkedHashMap<>();
-        for (Row r : rows) {
-            PluginProcess p = PluginProcess.of(r);
-            if (stopped.contains(p)) {
-                byVersion
-                        .computeIfAbsent(
-                                List.of(p.type(), p.plugin(), p.version()), _ -> new ArrayList<>())
-                        .add(r);
+    /// Finds the shared processes that a planned mount leaves, with their members. The process that it joins keeps running, and so
+    /// does an older binary of that version (seen on OpenBao 2.6.1 and 2.7.2).
+    Map<ProcessKey, List<Member>> ended() {
+        Set<List<Object>> stopped =
+                members.stream()
+                        .filter(m -> planned.contains(m.mount()))
+                        .map(m -> List.<Object>of(m.node(), m.process()))
+                        .collect(toSet());
+        Map<ProcessKey, List<Member>> ended = new LinkedHashMap<>();
+        for (Member m : members) {
+            if (stopped.contains(List.of(m.node(), m.process()))) {
+                ended.computeIfAbsent(m.process(), _ -> new ArrayList<>()).add(m);
             }
         }
-        return byVersion.values().stream()
-                .filter(members -> members.stream().map(Row::mount).distinct().count() > 1)
-                .map(this::shared);
+        ended.values().removeIf(all -> all.stream().map(Member::mount).distinct().count() < 2);
+        return ended;
     }
 
-    private SharedProcess shared(List<Row> members) {
-        PluginProcess p = PluginProcess.of(members.getFirst());
+    private SharedProcess shared(List<Member> all) {
+        ProcessKey p = all.getFirst().process();
         List<MountLocation> others =
-                members.stream()
-                        .filter(r -> !inside(r))
-                        .map(Row::mount)
+                all.stream()
+                        .map(Member::mount)
+                        .filter(m -> !planned.contains(m))
                         .distinct()
                         .sorted()
                         .toList();

@@ -17,9 +17,9 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.NodeReports;
+import dev.reseat.vault.snapshot.ProcessKey;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /// @param reasoning why it runs its current build
 /// @param words the build that each node reports
 /// @param unlisted why the list of nodes is incomplete; empty if it is complete
-/// @param sharing other mounts of this namespace with the same external build, which may share its process
+/// @param sharing other mounts of this namespace that may share its process
 /// @param heal the reload that repairs it at single nodes, if that is enough
 /// @param upgrade the newer version that it can move to
 /// @param first true if no other mount has a more serious problem
@@ -71,23 +71,23 @@ record MountFacts(
                 assessment.snapshot().traits());
     }
 
-    /// Lists mounts with the same external build. If the plugin is multiplexed, they share one process. The server doesn't report
-    /// whether it is.
+    /// Lists the other mounts of this namespace that may share the process of a mount.
     private static List<MountPath> sharing(Assessment assessment, Mount mount) {
-        if (!mount.external() || mount.unnamed()) {
+        ServerTraits traits = assessment.snapshot().traits();
+        Optional<ProcessKey> own = process(mount, traits);
+        if (own.isEmpty()) {
             return List.of();
         }
         return assessment.mounts().stream()
                 .filter(a -> !a.elsewhere())
                 .map(Assessed::mount)
-                .filter(m ->
-                        m.plugin().equals(mount.plugin())
-                                && m.path().type() == mount.path().type()
-                                && m.external()
-                                && !m.path().equals(mount.path())
-                                && Objects.equals(m.running(), mount.running()))
+                .filter(m -> !m.path().equals(mount.path()) && process(m, traits).equals(own))
                 .map(Mount::path)
                 .toList();
+    }
+
+    private static Optional<ProcessKey> process(Mount mount, ServerTraits traits) {
+        return ProcessKey.held(mount.path(), mount.plugin(), mount.running(), traits);
     }
 
     @Override

@@ -46,14 +46,19 @@ class SharingTest {
     }
 
     @Test
-    void theSamePluginTypeAndBuildMayShare() {
+    void theSamePluginTypeAndVersionMayShare() {
         assertEquals(List.of(TWO), sharing(ONE, mount(TWO, "corp-sso", OLD)));
+    }
+
+    @Test
+    void theSha256DoesNotCountBecauseItCanBeOutdated() {
+        PluginBuild other = new PluginBuild(OLD.version(), NEW.sha256());
+        assertEquals(List.of(TWO), sharing(ONE, mount(TWO, "corp-sso", other)));
     }
 
     static Stream<Mount> others() {
         return Stream.of(
                 mount(TWO, "corp-sso", NEW),
-                mount(TWO, "corp-sso", new PluginBuild(OLD.version(), NEW.sha256())),
                 mount(TWO, "corp-sso-beta", OLD),
                 mount(MountPath.secret("two"), "corp-sso", OLD),
                 mount(TWO, "corp-sso", null),
@@ -62,7 +67,7 @@ class SharingTest {
 
     @ParameterizedTest
     @MethodSource("others")
-    void anotherPluginTypeVersionOrBinarySharesNothing(Mount other) {
+    void anotherPluginTypeOrVersionSharesNothing(Mount other) {
         assertEquals(List.of(), sharing(ONE, other));
     }
 
