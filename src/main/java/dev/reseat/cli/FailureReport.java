@@ -2,8 +2,8 @@ package dev.reseat.cli;
 
 import dev.reseat.cli.Output.Tone;
 import dev.reseat.reload.RunId;
-import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.Repair;
+import dev.reseat.reload.adviser.StateRules;
 import dev.reseat.session.Connection;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountLocation;
@@ -68,7 +68,7 @@ record FailureReport(Invocation call, ClusterOptions where, Connection on, Asses
         FailedReload newest = failures.getFirst();
         Namespace namespace = newest.mount().namespace();
         if (!newest.ofConnection()) {
-            return new Group(namespace, NextStep.clearingNodes(now, failures), "");
+            return new Group(namespace, StateRules.clearingNodes(now, failures), "");
         }
         return new Group(
                 namespace,

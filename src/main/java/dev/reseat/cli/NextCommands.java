@@ -11,12 +11,13 @@ import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.NextStep.Kind;
+import dev.reseat.reload.adviser.ConnectionRules;
+import dev.reseat.reload.adviser.ManualStep;
+import dev.reseat.reload.adviser.NextSteps;
+import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.session.CheckedRun;
 import dev.reseat.session.ChoiceBuilder;
-import dev.reseat.session.ManualStep;
-import dev.reseat.session.NextSteps;
-import dev.reseat.session.Recommendation;
 import dev.reseat.session.Scope;
 import dev.reseat.session.Session;
 import dev.reseat.vault.address.Namespace;
@@ -207,8 +208,8 @@ record NextCommands(
         ReloadChoice choice = ChoiceBuilder.of(offer.step(), ChoiceBuilder.USUAL_PACE);
         NextStep step = offer.step() instanceof NextStep reload ? reload : null;
         String run = RunText.id(after.run().plan().id());
-        // The run itself doesn't know the reload that opens connections again.
-        Kind form = after.possible().contains(offer.step()) ? kind : Kind.HEAL;
+        // A retry of the run could name other mounts than the engines whose connections open again.
+        Kind form = step != null && ConnectionRules.proposed(step, after.run()) ? Kind.HEAL : kind;
         ShellCommand command =
                 switch (form) {
                     case HEAL -> call.command("reload");

@@ -2,8 +2,8 @@ package dev.reseat.cli;
 
 import dev.reseat.profile.EnvironmentReader;
 import dev.reseat.profile.SavedConnection;
+import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.session.Connection;
-import dev.reseat.session.ManualStep;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.signin.OfferedSettings.Sourced;
 import dev.reseat.vault.snapshot.ClusterSnapshot;

@@ -4,9 +4,14 @@ import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.advice.FollowUp;
+import dev.reseat.reload.advice.NextConnectionMove;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.RunFailures;
 import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.adviser.Adviser;
+import dev.reseat.reload.adviser.ConnectionRules;
+import dev.reseat.reload.adviser.NextSteps;
+import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.AttentionNeeded;
@@ -71,14 +76,19 @@ public record CheckedRun(RunSeries series, List<ReloadEvent> check, Assessment n
 
     /// Lists the steps that the user may ask for, also those that aren't offered. Their plans tell why not.
     public List<FollowUp> possible() {
-        return NextStepPlanner.possible(series, now);
+        return Adviser.possible(now, series);
     }
 
     /// Lists the changes of one kind that the user may ask for.
     public List<ReloadChoice> choices(NextStep.Kind kind, Pace pace) {
-        Optional<NextStep> reopening = NextStep.reopening(run(), now.failedConnections());
+        Optional<NextStep> reopening = ConnectionRules.reopening(run(), now.failedConnections());
         return Stream.concat(possible().stream(), reopening.stream())
                 .filter(step -> step.kind() == kind)
+                .filter(step ->
+                        step instanceof NextConnectionMove
+                                || !ConnectionRules.proposed(step, run())
+                                || reopening.equals(Optional.of(step)))
+                .distinct()
                 .map(step -> ChoiceBuilder.of(step, pace))
                 .toList();
     }

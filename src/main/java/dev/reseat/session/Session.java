@@ -7,10 +7,15 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.SecretValues;
+import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.Ledger;
 import dev.reseat.reload.advice.Repair;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.advice.SharedFiles;
+import dev.reseat.reload.adviser.Adviser;
+import dev.reseat.reload.adviser.NextSteps;
+import dev.reseat.reload.adviser.ProgramFiles;
+import dev.reseat.reload.adviser.StepPlanner;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.plan.Planner;
@@ -545,21 +550,29 @@ public final class Session {
                 AttentionNeeded.after(series.last())
                         || !series.earlier().isEmpty()
                         || !Damage.of(series.last()).none();
-        return NextSteps.of(
-                series,
-                true,
+        return Adviser.advise(
                 now,
-                choice -> {
-                    ReloadPlan draft = draft(now, choice);
-                    return asks
-                            ? ask(draft, now).map(known -> draft(now, choice, known)).orElse(draft)
-                            : draft;
-                },
-                repair ->
-                        files.merge(
+                series,
+                new StepPlanner() {
+                    @Override
+                    public ReloadPlan plan(FollowUp step) {
+                        ReloadChoice choice = ChoiceBuilder.of(step, ChoiceBuilder.USUAL_PACE);
+                        ReloadPlan draft = draft(now, choice);
+                        return asks
+                                ? ask(draft, now)
+                                        .map(known -> draft(now, choice, known))
+                                        .orElse(draft)
+                                : draft;
+                    }
+
+                    @Override
+                    public ProgramFiles files(ReloadPlan repair) {
+                        return files.merge(
                                 List.of(series.last().plan().id(), repair.nodes()),
                                 ProgramFiles.of(repair, trials(repair)),
-                                ProgramFiles::then));
+                                ProgramFiles::then);
+                    }
+                });
     }
 
     /// Returns true if a plan advises against itself, because a build that it starts is known to fail or has failed lately. For a

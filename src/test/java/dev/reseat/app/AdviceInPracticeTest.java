@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.practice.BadDay;
 import dev.reseat.practice.SimulatedServer;
+import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.Await;
-import dev.reseat.session.NextSteps;
 import dev.reseat.tour.ModelThread.Stuck;
 import dev.reseat.tour.TourStage;
 import dev.reseat.ui.reload.ListedSteps;

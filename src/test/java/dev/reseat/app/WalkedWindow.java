@@ -1,9 +1,9 @@
 package dev.reseat.app;
 
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.screen.Shown;
-import dev.reseat.session.Recommendation;
 import dev.reseat.ui.board.BoardClicks;
 import dev.reseat.ui.reload.ListedSteps;
 import dev.reseat.ui.reload.model.ReloadModel;

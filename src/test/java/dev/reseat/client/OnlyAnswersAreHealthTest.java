@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.adviser.StateRules;
 import dev.reseat.session.DueReloads;
 import dev.reseat.session.Health;
 import dev.reseat.session.Health.Concern;
@@ -249,10 +249,10 @@ class OnlyAnswersAreHealthTest {
         assertEquals(List.of(Concern.DOWN), concerns(now));
         assertFalse(docs(now).needsReload());
         assertEquals(List.of(), DueReloads.mounts(now));
-        assertEquals(Optional.empty(), NextStep.heal(now, docs(now)));
+        assertEquals(Optional.empty(), StateRules.heal(now, docs(now)));
         assertEquals(
                 Optional.empty(),
-                NextStep.revive(now, docs(now), List.of(new PluginBuild("v2.0.0", "v2.0.0"))));
+                StateRules.revive(now, docs(now), List.of(new PluginBuild("v2.0.0", "v2.0.0"))));
         assertTrue(
                 Reasoning.of(now, docs(now), NodeReports.NONE)
                         .answer()

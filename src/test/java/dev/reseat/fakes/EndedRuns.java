@@ -4,6 +4,8 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.adviser.Adviser;
+import dev.reseat.reload.adviser.ConnectionRules;
 import dev.reseat.reload.execute.CheckAgain;
 import dev.reseat.reload.execute.RunClock;
 import dev.reseat.reload.state.ReloadRun;
@@ -19,7 +21,10 @@ public final class EndedRuns {
     private EndedRuns() {}
 
     public static List<NextStep> nextSteps(ReloadRun run, ClusterSnapshot now) {
-        return NextStep.after(RunSeries.of(List.of(), run), Assessment.of(now));
+        return Adviser.possible(Assessment.of(now), RunSeries.of(List.of(), run)).stream()
+                .filter(step -> !ConnectionRules.proposed(step, run))
+                .map(NextStep.class::cast)
+                .toList();
     }
 
     /// Returns the steps while no part of the cluster has been read again.

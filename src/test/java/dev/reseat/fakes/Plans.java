@@ -11,9 +11,10 @@ import dev.reseat.reload.StartEvidence;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.adviser.Adviser;
+import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.plan.Planner;
 import dev.reseat.session.ChoiceBuilder;
-import dev.reseat.session.NextSteps;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;
@@ -62,7 +63,12 @@ public final class Plans {
 
     /// Plans the steps that follow a series, in a cluster that was read since.
     public static NextSteps after(RunSeries series, ClusterSnapshot now) {
-        return NextSteps.of(series, true, Assessment.of(now), choice -> of(now, choice));
+        return after(series, Assessment.of(now));
+    }
+
+    public static NextSteps after(RunSeries series, Assessment now) {
+        return Adviser.advise(
+                now, series, step -> of(now.snapshot(), ChoiceBuilder.of(step, Pace.CAREFUL)));
     }
 
     /// What the window plans if the user also chooses a version, or what to do with a pin.

@@ -8,6 +8,7 @@ import dev.reseat.real.fixtures.Findings;
 import dev.reseat.real.fixtures.Operator;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.adviser.StateRules;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.PluginFile;
@@ -47,7 +48,7 @@ class GonePluginRealTest {
             Assessment now = Assessment.of(operator.read());
             Assessed gone = now.mount(MOUNT).orElseThrow();
             assertTrue(gone.down(), gone.state()::toString);
-            NextStep step = NextStep.revive(now, gone, List.of()).orElseThrow();
+            NextStep step = StateRules.revive(now, gone, List.of()).orElseThrow();
             assertEquals(successor.version(), step.version());
             ReloadRun run = operator.run(operator.plan(Plans.choice(step)));
             new Findings(run).is(Verdict.Word.VERIFIED);

@@ -13,6 +13,9 @@ import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadEvent.Surveyed;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.adviser.NextSteps;
+import dev.reseat.reload.adviser.Recommendation;
+import dev.reseat.reload.adviser.StateRules;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.address.Namespace;
@@ -250,9 +253,9 @@ class AdviceFromMemoryTest {
         Assessment now = rig.session().read();
         Assessment.Assessed mount = now.mount(new MountPath("billing/")).orElseThrow();
 
-        assertEquals(Optional.empty(), NextStep.revive(now, mount, List.of(Plans.NEW)));
+        assertEquals(Optional.empty(), StateRules.revive(now, mount, List.of(Plans.NEW)));
         assertTrue(
-                NextStep.revive(Assessment.of(now.snapshot()), mount, List.of()).isPresent(),
+                StateRules.revive(Assessment.of(now.snapshot()), mount, List.of()).isPresent(),
                 "only the memory prevents it");
     }
 

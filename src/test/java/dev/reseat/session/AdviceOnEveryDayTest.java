@@ -19,6 +19,8 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.adviser.ManualStep;
+import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.Await;
 import dev.reseat.vault.address.Namespace;

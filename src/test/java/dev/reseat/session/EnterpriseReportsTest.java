@@ -21,6 +21,8 @@ import dev.reseat.reload.Stop;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.advice.RunFailures;
+import dev.reseat.reload.adviser.NextSteps;
+import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.execute.RunExecution;
 import dev.reseat.reload.execute.Runner;
 import dev.reseat.reload.journal.JournalException;

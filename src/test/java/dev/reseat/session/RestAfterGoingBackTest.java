@@ -13,6 +13,7 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.List;

@@ -21,6 +21,8 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.adviser.NextSteps;
+import dev.reseat.reload.adviser.StateRules;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.state.ReloadRun;
@@ -426,7 +428,7 @@ class StandingFailuresTest {
         Assessment now = rig.session().read();
         assertEquals(
                 List.of("bao-2"),
-                NextStep.heal(now, billing(now)).orElseThrow().nodes().stream()
+                StateRules.heal(now, billing(now)).orElseThrow().nodes().stream()
                         .map(PlannedNode::name)
                         .toList());
         rig.succeeds(at("bao-2"), NEW);

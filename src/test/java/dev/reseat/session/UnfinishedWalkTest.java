@@ -16,6 +16,7 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Stop;
 import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;
@@ -27,6 +28,7 @@ import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.Node;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -137,7 +139,10 @@ class UnfinishedWalkTest {
                 List.of(
                         new ManualStep(
                                 ManualStep.Kind.RESTART_SERVER,
-                                "bao-1 lacks a change of version. If that stays so, restart and unseal it first, while all other nodes run.")),
+                                "bao-1 lacks a change of version. If that stays so, restart and unseal it first, while all other nodes run.",
+                                List.of(),
+                                Optional.empty(),
+                                "")),
                 beforeTheNextStep(run));
 
         setOnStandby(NEW);

@@ -2,7 +2,6 @@ package dev.reseat.reload.advice;
 
 import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
-import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
@@ -21,7 +20,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Joins the reloads that repair single mounts, and tells a repair from a reload that spreads a failure.
+/// Tells a repair from a reload that spreads a failure.
 public final class Repair {
     private Repair() {}
 
@@ -132,28 +131,5 @@ public final class Repair {
                     && plugin.equals(failure.plugin())
                     && failure.tried(build);
         }
-    }
-
-    /// Returns one reload that repairs all these mounts. Empty if they need different nodes, or the whole cluster.
-    ///
-    /// @param where selects the nodes to repair
-    public static Optional<NextStep> of(
-            Assessment now, List<Assessed> mounts, Predicate<PlannedNode> where) {
-        List<List<PlannedNode>> nodes =
-                mounts.stream()
-                        .map(m ->
-                                NextStep.heal(now, m).stream()
-                                        .flatMap(s -> s.nodes().stream())
-                                        .filter(where)
-                                        .toList())
-                        .distinct()
-                        .toList();
-        if (nodes.size() != 1 || nodes.getFirst().isEmpty()) {
-            return Optional.empty();
-        }
-        NextStep one = NextStep.heal(now, mounts.getFirst()).orElseThrow();
-        List<MountPath> paths = mounts.stream().map(m -> m.mount().path()).toList();
-        return Optional.of(
-                new NextStep(one.kind(), paths, one.scope(), nodes.getFirst(), one.version()));
     }
 }

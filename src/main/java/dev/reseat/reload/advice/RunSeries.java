@@ -193,7 +193,7 @@ public record RunSeries(List<ReloadRun> runs) {
         return runs.subList(0, runs.size() - 1);
     }
 
-    boolean isLast(ReloadRun run) {
+    public boolean isLast(ReloadRun run) {
         return run.plan().id().equals(last().plan().id());
     }
 
@@ -220,7 +220,7 @@ public record RunSeries(List<ReloadRun> runs) {
     }
 
     /// Returns the runs since the user last went back, with that one.
-    List<ReloadRun> current() {
+    public List<ReloadRun> current() {
         int from = runs.size() - 1;
         while (from > 0 && !WayBack.goesBack(runs.get(from).plan().choice())) {
             from--;
@@ -230,7 +230,7 @@ public record RunSeries(List<ReloadRun> runs) {
 
     /// Returns the mounts that a run didn't get to and no later one has taken over, for each of its nodes. Going back gives up
     /// the rest of that plugin, but not that of others.
-    List<BitSet> stillPending(ReloadRun run) {
+    public List<BitSet> stillPending(ReloadRun run) {
         List<Reach> later =
                 after(run).filter(r -> setsTheSame(r, run)).map(Reach::planned).toList();
         Set<String> givenUp =
@@ -291,7 +291,7 @@ public record RunSeries(List<ReloadRun> runs) {
         return Stream.concat(held, ReloadResults.of(last()).failed().stream());
     }
 
-    boolean isHere(MountLocation mount) {
+    public boolean isHere(MountLocation mount) {
         return mount.namespace().equals(last().plan().origin().namespace());
     }
 
@@ -357,12 +357,12 @@ public record RunSeries(List<ReloadRun> runs) {
     }
 
     /// A later failure of a mount replaces the earlier one in the memory, and the user may still follow the earlier run.
-    boolean causedOrLater(FailedReload failure) {
+    public boolean causedOrLater(FailedReload failure) {
         return caused(failure) || last().endedAt().filter(failure.at()::isAfter).isPresent();
     }
 
     /// Returns the open failures of one of these runs, and those that have replaced them since the last one.
-    Stream<FailedReload> leftBy(ReloadRun run, Assessment now) {
+    public Stream<FailedReload> leftBy(ReloadRun run, Assessment now) {
         boolean bad = AttentionNeeded.after(run);
         return now.failures()
                 .open()

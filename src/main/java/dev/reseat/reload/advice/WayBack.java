@@ -47,7 +47,7 @@ public final class WayBack {
 
     /// Returns the mounts that a move has set or changed so far, as they were
     /// before it. A move includes all runs that continue or repair it.
-    static List<PlannedMount> moved(RunSeries series) {
+    public static List<PlannedMount> moved(RunSeries series) {
         Map<MountPath, PlannedMount> moved = new LinkedHashMap<>();
         for (ReloadRun run : series.runs()) {
             ReloadPlan plan = run.plan();
@@ -280,7 +280,7 @@ public final class WayBack {
 
     /// Returns the version with which a mount starts a build again. Empty if it starts that anyway, if it can't, or if
     /// a later version has the same file.
-    static Optional<String> to(Assessment now, Mount mount, PluginBuild build) {
+    public static Optional<String> to(Assessment now, Mount mount, PluginBuild build) {
         return now.snapshot()
                 .catalog()
                 .known()

@@ -1,2 +1,2 @@
-/// Proposes the steps that can follow a run: repair, continue or go back.
+/// Holds what advice and plans know about past runs: the memory of failures, series, ways back and steps.
 package dev.reseat.reload.advice;

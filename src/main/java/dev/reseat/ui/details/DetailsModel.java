@@ -2,6 +2,7 @@ package dev.reseat.ui.details;
 
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.adviser.StateRules;
 import dev.reseat.session.Connection;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
@@ -211,7 +212,7 @@ public final class DetailsModel implements DetailsActions {
                 Stream.concat(words.byBuild().keySet().stream(), history.get().ranWell().stream())
                         .distinct()
                         .toList();
-        return assessment().flatMap(now -> NextStep.revive(now, mount, ranWell));
+        return assessment().flatMap(now -> StateRules.revive(now, mount, ranWell));
     }
 
     Panel panel() {

@@ -1,6 +1,7 @@
 package dev.reseat.ui.details;
 
 import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.adviser.StateRules;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.kit.card.TextLine;
@@ -65,7 +66,7 @@ record MountFacts(
                 assessed.mount().plugin().equals("database") && !assessed.mount().path().isAuth()
                         ? ConnectionFacts.ofEngine(assessment.snapshot(), assessed.mount().path())
                         : ConnectionFacts.NONE,
-                NextStep.heal(assessment, assessed),
+                StateRules.heal(assessment, assessed),
                 Reasoning.upgrade(assessment, assessed, words),
                 assessed.down() || assessment.down() == 0,
                 assessment.snapshot().traits());

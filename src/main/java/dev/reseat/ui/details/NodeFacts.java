@@ -2,6 +2,7 @@ package dev.reseat.ui.details;
 
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.Repair;
+import dev.reseat.reload.adviser.StateRules;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.kit.card.Fact;
@@ -59,7 +60,7 @@ record NodeFacts(
                 facts(assessment.snapshot(), node, started, now),
                 word(assessment, node, noWord),
                 Stream.concat(down.stream(), different).toList(),
-                Repair.of(
+                StateRules.heal(
                         assessment,
                         Repair.curable(down).toList(),
                         n -> n.name().equals(node.name())));

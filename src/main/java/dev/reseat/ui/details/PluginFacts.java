@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toSet;
 
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.Repair;
+import dev.reseat.reload.adviser.StateRules;
 import dev.reseat.text.Plurals;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
@@ -126,7 +127,7 @@ record PluginFacts(
                         plugin.type() == PluginType.DATABASE
                                 ? ConnectionFacts.ofPlugin(assessment, plugin.name())
                                 : ConnectionFacts.NONE,
-                        Repair.of(assessment, Repair.curable(mounts).toList(), _ -> true),
+                        StateRules.heal(assessment, Repair.curable(mounts).toList(), _ -> true),
                         assessment.down() == 0 || mounts.stream().anyMatch(Assessed::down),
                         assessment.snapshot().traits().hasVersions() && !unnamed(mounts)));
     }

@@ -1,7 +1,7 @@
 package dev.reseat.ui.reload;
 
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.session.NextSteps;
+import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.ui.kit.Badge;
 import dev.reseat.ui.kit.EmptyState;
 import dev.reseat.ui.kit.Icon;

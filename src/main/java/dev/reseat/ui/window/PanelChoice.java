@@ -1,7 +1,7 @@
 package dev.reseat.ui.window;
 
+import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.verdict.AttentionNeeded;
-import dev.reseat.session.Recommendation;
 import dev.reseat.ui.reload.history.HistoryModel;
 import dev.reseat.ui.reload.model.ReloadModel;
 import dev.reseat.ui.reload.model.ReloadState;

@@ -6,6 +6,7 @@ import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.TroubledCluster;
 import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.adviser.StateRules;
 import dev.reseat.reload.plan.CheckedPlans;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class HealStepTest {
     private static Optional<List<String>> nodes(ClusterSnapshot snapshot, String mount) {
         Assessment now = Assessment.of(snapshot);
-        return NextStep.heal(now, now.mount(new MountPath(mount)).orElseThrow())
+        return StateRules.heal(now, now.mount(new MountPath(mount)).orElseThrow())
                 .map(s -> s.nodes().stream().map(PlannedNode::name).toList());
     }
 
@@ -41,7 +42,7 @@ class HealStepTest {
                         CheckedPlans.tuned(Example.VAULT_1_20)
                                 .withExternal(Example.known(Example.external(unsaved))));
 
-        NextStep cure = NextStep.heal(now, now.mounts().getFirst()).orElseThrow();
+        NextStep cure = StateRules.heal(now, now.mounts().getFirst()).orElseThrow();
 
         assertEquals(NextStep.Kind.STEP_DOWN, cure.kind());
         assertEquals("bao-0", cure.nodes().getFirst().name());

@@ -12,6 +12,7 @@ import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.SimulatedRun;
+import dev.reseat.reload.adviser.StateRules;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.plugins.Mount;
@@ -43,7 +44,8 @@ class ReviveTest {
     }
 
     private static Optional<String> version(Assessment now, List<PluginBuild> ranWell) {
-        return NextStep.revive(now, now.mount(DOCS).orElseThrow(), ranWell).map(NextStep::version);
+        return StateRules.revive(now, now.mount(DOCS).orElseThrow(), ranWell)
+                .map(NextStep::version);
     }
 
     @Test
@@ -80,7 +82,7 @@ class ReviveTest {
                                 Example.row("nomad/", "nomad", NEW)));
         Assessment now = Assessment.of(snapshot);
         NextStep step =
-                NextStep.revive(now, now.mount(mount.path()).orElseThrow(), List.of())
+                StateRules.revive(now, now.mount(mount.path()).orElseThrow(), List.of())
                         .orElseThrow();
 
         assertEquals(NEW.version(), step.version());

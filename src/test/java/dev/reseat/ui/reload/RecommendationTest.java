@@ -4,16 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.PastRun;
-import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.ReloadEvent.Cause;
-import dev.reseat.reload.ReloadScope;
-import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep;
-import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
-import dev.reseat.session.Recommendation;
 import dev.reseat.ui.reload.model.RunSituation;
 import dev.reseat.ui.reload.run.RunCardsTest;
 import dev.reseat.ui.state.RunView;
@@ -23,7 +19,6 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /// The action that is blue in each situation.
@@ -143,19 +138,5 @@ class RecommendationTest {
                         "on another cluster",
                         "nothing",
                         () -> RunCardsTest.situation(view(past), true, false, false)));
-    }
-
-    @Test
-    void aStepDownInVainDoesNotMeanThatAVersionWorksNowhere() {
-        FakeRuns runs = FakeRuns.willing();
-        runs.start(Plans.stepDown(SampleCluster.reachable()), _ -> {});
-        runs.sent(0).done(0).takenOver("bao-0").closed();
-        List<FollowUp> steps =
-                Stream.of(NextStep.Kind.HEAL, NextStep.Kind.GO_BACK)
-                        .<FollowUp>map(
-                                k -> new NextStep(k, List.of(), ReloadScope.LOCAL, List.of(), null))
-                        .toList();
-        assertEquals(
-                "HEAL on 0", words(Recommendation.of(RunSeries.of(runs.run()), steps, List.of())));
     }
 }

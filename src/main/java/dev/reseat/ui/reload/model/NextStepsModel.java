@@ -1,10 +1,10 @@
 package dev.reseat.ui.reload.model;
 
+import dev.reseat.reload.adviser.NextSteps;
+import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.AttentionNeeded;
-import dev.reseat.session.NextSteps;
-import dev.reseat.session.Recommendation;
 import dev.reseat.session.Session;
 import dev.reseat.ui.state.LatestOnlyWorker;
 import dev.reseat.ui.state.Threads;

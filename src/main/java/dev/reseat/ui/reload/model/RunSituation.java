@@ -1,7 +1,7 @@
 package dev.reseat.ui.reload.model;
 
+import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.state.ReloadRun;
-import dev.reseat.session.NextSteps;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.NodeNames;
 import dev.reseat.vault.snapshot.Assessment;

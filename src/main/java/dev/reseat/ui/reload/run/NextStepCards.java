@@ -8,11 +8,12 @@ import dev.reseat.reload.advice.NextConnectionMove;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.advice.RunFailures;
+import dev.reseat.reload.adviser.ConnectionRules;
+import dev.reseat.reload.adviser.ManualStep;
+import dev.reseat.reload.adviser.NextSteps;
+import dev.reseat.reload.adviser.NextSteps.Offer;
+import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.state.ReloadRun;
-import dev.reseat.session.ManualStep;
-import dev.reseat.session.NextSteps;
-import dev.reseat.session.NextSteps.Offer;
-import dev.reseat.session.Recommendation;
 import dev.reseat.text.Plurals;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
@@ -187,7 +188,7 @@ final class NextStepCards {
     }
 
     private boolean reopens(NextStep step) {
-        return NextStep.reopening(run).equals(Optional.of(step));
+        return ConnectionRules.proposed(step, run);
     }
 
     /// Leads to other namespaces in which mounts are down.

@@ -19,7 +19,7 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.NextStep;
-import dev.reseat.session.NextSteps;
+import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.session.Scope;
 import dev.reseat.ui.reload.PlanningDesk;
 import dev.reseat.ui.state.RunView;

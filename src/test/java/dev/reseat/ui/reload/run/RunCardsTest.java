@@ -22,11 +22,11 @@ import dev.reseat.reload.RunId;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.adviser.ManualStep;
+import dev.reseat.reload.adviser.NextSteps;
+import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.state.Progress;
-import dev.reseat.session.ManualStep;
-import dev.reseat.session.NextSteps;
-import dev.reseat.session.Recommendation;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.kit.card.TextLine;
@@ -110,14 +110,13 @@ public class RunCardsTest {
 
     private static RunSituation situation(
             RunView run, boolean past, boolean known, boolean here, Assessment now) {
-        NextSteps next =
-                here
-                        ? NextSteps.of(
-                                RunSeries.of(run.run()),
-                                known,
-                                now,
-                                choice -> Plans.of(now.snapshot(), choice))
-                        : NextSteps.NONE;
+        NextSteps next = NextSteps.NONE;
+        if (here) {
+            next =
+                    Recommendation.checksFirst(run.run(), known)
+                            ? NextSteps.CHECK_FIRST
+                            : Plans.after(RunSeries.of(run.run()), now);
+        }
         return new RunSituation(run, past, known, here, false, Optional.of(now), next);
     }
 

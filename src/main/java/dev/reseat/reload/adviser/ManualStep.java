@@ -1,4 +1,4 @@
-package dev.reseat.session;
+package dev.reseat.reload.adviser;
 
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.PluginBuild;

@@ -1,4 +1,4 @@
-package dev.reseat.session;
+package dev.reseat.reload.adviser;
 
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.plan.PluginChange;
@@ -12,10 +12,10 @@ import java.util.Optional;
 ///
 /// @param present true if each node has shown that it has them
 /// @param missed the words of a node that lacks one, or that lacked one at an earlier question after the same run
-record ProgramFiles(boolean present, Optional<String> missed) {
+public record ProgramFiles(boolean present, Optional<String> missed) {
     static final ProgramFiles UNKNOWN = new ProgramFiles(false, Optional.empty());
 
-    static ProgramFiles of(ReloadPlan plan, List<Trial> found) {
+    public static ProgramFiles of(ReloadPlan plan, List<Trial> found) {
         // only the servers with this hazard tell of a missing file
         boolean present =
                 plan.traits().hazards().failureRestartsNode()
@@ -32,7 +32,7 @@ record ProgramFiles(boolean present, Optional<String> missed) {
                         .findFirst());
     }
 
-    ProgramFiles then(ProgramFiles later) {
+    public ProgramFiles then(ProgramFiles later) {
         return new ProgramFiles(later.present, later.missed.or(() -> missed));
     }
 }

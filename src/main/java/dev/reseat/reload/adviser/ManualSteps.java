@@ -1,4 +1,4 @@
-package dev.reseat.session;
+package dev.reseat.reload.adviser;
 
 import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.FailoverCandidates;
@@ -9,11 +9,12 @@ import dev.reseat.reload.Reporting;
 import dev.reseat.reload.Stop;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.RunFailures;
+import dev.reseat.reload.adviser.ManualStep.Kind;
 import dev.reseat.reload.shell.PodCommands;
+import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.ConnectionResults.AtNode;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
-import dev.reseat.session.ManualStep.Kind;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.PluginErrorGuide.Advice;
@@ -150,8 +151,14 @@ final class ManualSteps {
                                         .formatted(Plurals.some(mounts))));
     }
 
-    /// Names what keeps database connections from opening.
-    ManualStep before(List<AtNode> down) {
+    /// Names what keeps database connections from opening. Empty if none is down.
+    Optional<ManualStep> connections() {
+        return Optional.of(ConnectionResults.of(run).down())
+                .filter(down -> !down.isEmpty())
+                .map(this::before);
+    }
+
+    private ManualStep before(List<AtNode> down) {
         ConnectionResult worst = down.getFirst().result();
         String nodes = named(down.stream().map(AtNode::node).distinct().toList());
         if (worst.state() == ConnectionResult.State.CANNOT_CONNECT) {
@@ -178,15 +185,6 @@ final class ManualSteps {
                 Kind.REMOVE_CAUSE,
                 "Fix what made the start of %s fail on %s: %s"
                         .formatted(Plurals.some(mounts), named(nodes), error));
-    }
-
-    /// Warns of a reload that is the only way to tell whether mounts have failed.
-    ManualStep beforeReloadOfDoubted(ReloadPlan plan) {
-        List<String> mounts = plan.mounts().stream().map(m -> m.path().value()).toList();
-        return new ManualStep(
-                Kind.REMOVE_CAUSE,
-                "Remove the cause of the failure, then reload %s. Until then, a reload could break a mount that works."
-                        .formatted(Plurals.some(mounts)));
     }
 
     /// Returns true if the logged cause rules out that a reload of this build helps.

@@ -1,4 +1,4 @@
-package dev.reseat.session;
+package dev.reseat.reload.adviser;
 
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.text.Plurals;

@@ -1,18 +1,13 @@
-package dev.reseat.session;
+package dev.reseat.reload.adviser;
 
-import dev.reseat.reload.ReloadChoice;
-import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunName;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep.Kind;
-import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.state.ReloadRun;
-import dev.reseat.vault.snapshot.Assessment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The one list of what the user can do after a run, for the window and the commands. Each step was planned, and no check stops it.
@@ -52,7 +47,7 @@ public record NextSteps(
     }
 
     /// Offers no change, and points to the later run.
-    static NextSteps overtakenBy(ReloadRun later) {
+    public static NextSteps overtakenBy(ReloadRun later) {
         String note =
                 "A later run has overtaken this one: %s (%s)."
                         .formatted(
@@ -60,32 +55,6 @@ public record NextSteps(
                                 later.verdict().map(Verdict::shown).orElse("still running"));
         return new NextSteps(
                 new Recommendation.Later(later.plan().id()), List.of(), List.of(), List.of(note));
-    }
-
-    /// Makes the list for the last run of a series. Takes as long as its plans do.
-    ///
-    /// @param known true if it is known how the mounts are now; false for a past run until it is checked again
-    /// @param now the cluster as read since
-    public static NextSteps of(
-            RunSeries series,
-            boolean known,
-            Assessment now,
-            Function<ReloadChoice, ReloadPlan> planner) {
-        return of(series, known, now, planner, _ -> ProgramFiles.UNKNOWN);
-    }
-
-    /// @param files returns what the nodes of a repair have answered
-    static NextSteps of(
-            RunSeries series,
-            boolean known,
-            Assessment now,
-            Function<ReloadChoice, ReloadPlan> planner,
-            Function<ReloadPlan, ProgramFiles> files) {
-        return series.last().verdict().isEmpty()
-                ? NONE
-                : Recommendation.checksFirst(series.last(), known)
-                        ? CHECK_FIRST
-                        : new NextStepPlanner(series, now, planner, files).list();
     }
 
     /// Returns the recommended step. Empty if that is a check, or if nothing is left to do.

@@ -1,0 +1,156 @@
+package dev.reseat.reload.adviser;
+
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.snapshot.FailedReload;
+import java.util.List;
+import java.util.Optional;
+
+/// A reason not to recommend a step. Each owns its sentence and what the user does about it.
+sealed interface Objection {
+
+    /// The effect on the other steps.
+    enum Holds {
+        NOTHING,
+        /// The move doesn't go on, and going back may replace the step.
+        THE_MOVE,
+        /// No step is recommended before the manual ones are done.
+        EVERYTHING
+    }
+
+    default Holds holds() {
+        return Holds.THE_MOVE;
+    }
+
+    /// Returns false if the user can't choose the step either.
+    default boolean leavesOffer() {
+        return true;
+    }
+
+    /// Returns the manual steps that end it.
+    default List<ManualStep> cure() {
+        return List.of();
+    }
+
+    /// Returns the sentence that stands above the steps.
+    default Optional<String> note() {
+        return Optional.empty();
+    }
+
+    private static List<ManualStep> removeCause(String text) {
+        return List.of(new ManualStep(ManualStep.Kind.REMOVE_CAUSE, text));
+    }
+
+    /// A check stops its plan.
+    record PlanStops(Holds holds, List<ManualStep> cure) implements Objection {
+        @Override
+        public boolean leavesOffer() {
+            return false;
+        }
+    }
+
+    /// The earlier version can't start.
+    ///
+    /// @param why empty after a good run, where a missing way back needs no note
+    record NoWayBack(Optional<String> why) implements Objection {
+        @Override
+        public Holds holds() {
+            return Holds.NOTHING;
+        }
+
+        @Override
+        public boolean leavesOffer() {
+            return false;
+        }
+
+        @Override
+        public Optional<String> note() {
+            return why.map("Going back isn’t possible now. "::concat);
+        }
+    }
+
+    /// The earlier version may fail too.
+    ///
+    /// @param note empty after a good run
+    record Relapse(Optional<String> note) implements Objection {
+        @Override
+        public Holds holds() {
+            return Holds.NOTHING;
+        }
+
+        @Override
+        public List<ManualStep> cure() {
+            return removeCause("Make sure that the earlier version works.");
+        }
+    }
+
+    /// It ends a process in which other mounts still work.
+    ///
+    /// @param neighbors empty if none of them was read
+    /// @param unanswered true if only an answer is lost, so that no cause is known
+    record HarmsNeighbors(List<String> neighbors, boolean unanswered) implements Objection {
+        @Override
+        public List<ManualStep> cure() {
+            String first =
+                    unanswered
+                            ? "Look in the server log whether the reload has failed,"
+                            : "Remove the cause";
+            String named =
+                    neighbors.isEmpty()
+                            ? "mounts of the same version that Reseat hasn’t read"
+                            : Plurals.some(neighbors);
+            return removeCause(
+                    "%s before you reload or go back. Both may restart %s, which could then fail too."
+                            .formatted(first, named));
+        }
+    }
+
+    /// It reloads doubted mounts, which may work, with a build that may still fail.
+    record EndangersDoubted(List<String> mounts) implements Objection {
+        @Override
+        public List<ManualStep> cure() {
+            return removeCause(
+                    "Remove the cause of the failure, then reload %s. Until then, a reload could break a mount that works."
+                            .formatted(Plurals.some(mounts)));
+        }
+    }
+
+    /// It starts a build that has failed on a mount that works.
+    record SpreadsFailure(FailedReload failure, Namespace here) implements Objection {
+        @Override
+        public List<ManualStep> cure() {
+            return removeCause(
+                    "Start %s %s on no other mount until a reload of %s has succeeded."
+                            .formatted(
+                                    failure.plugin(),
+                                    failure.tried().label(),
+                                    failure.subject(here)));
+        }
+    }
+
+    /// It continues after a bad run, and the history can't tell what has failed.
+    record HistoryUnread() implements Objection {}
+
+    /// A repair has failed already.
+    record FailedTwice() implements Objection {
+        @Override
+        public Optional<String> note() {
+            return Optional.of("The second attempt had no success either.");
+        }
+    }
+
+    /// The last retry of a reported failure got too few reports. Another one would end alike.
+    record TooFewReports(FailedReload failure, Namespace here) implements Objection {
+        @Override
+        public Optional<String> note() {
+            return Optional.of(
+                    "The failure of %s stands until a global reload gets %s without an error."
+                            .formatted(
+                                    failure.subject(here),
+                                    Plurals.of(failure.reports(), "report")));
+        }
+    }
+
+    /// The logged cause rules out that a reload of this build helps.
+    record NeedsNewerBuild() implements Objection {}
+}

@@ -1,0 +1,108 @@
+package dev.reseat.reload.adviser;
+
+import dev.reseat.reload.ConnectionResult;
+import dev.reseat.reload.Verdict;
+import dev.reseat.reload.advice.FollowUp;
+import dev.reseat.reload.advice.NextStep.Kind;
+import dev.reseat.reload.state.ConnectionResults;
+import dev.reseat.reload.state.PendingVersions;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.answer.Probe;
+import java.util.List;
+
+/// Answers when the steps of a rule are the ones to recommend, once all steps have been tried out.
+record Outlook(Situation s, List<TriedStep> tried) {
+
+    /// Returns true if the new version works nowhere, or if its repair has failed too.
+    boolean hopeless() {
+        return !onlyTainted()
+                && ((s.failedEverywhere() && !onlyUnsaved()) || s.series().failedAgain());
+    }
+
+    boolean connectionsDown() {
+        return !s.connections().down().isEmpty();
+    }
+
+    boolean connectionsUnanswered() {
+        return !connectionsDown() && !ConnectionResults.unanswered(s.run()).isEmpty();
+    }
+
+    boolean connectionsOpen() {
+        return connectionsDown() || connectionsUnanswered();
+    }
+
+    /// Returns true if harm is left that no more urgent step repairs.
+    boolean unrepaired() {
+        return !connectionsDown() && (connectionsUnanswered() || down() || (held() && leftSet()));
+    }
+
+    /// Returns true if nothing is down, and no objection holds the move.
+    boolean clear() {
+        return !connectionsOpen() && !down() && !held();
+    }
+
+    boolean givenUp() {
+        return clear() && s.series().wentBack();
+    }
+
+    /// Returns true if the move of connections has worked for one.
+    boolean connecting() {
+        return clear()
+                && s.connections().all().stream()
+                        .anyMatch(r -> r.result().state() == ConnectionResult.State.CONNECTS);
+    }
+
+    /// Returns true if the server has refused the only run, and nothing has changed. That cause has to be removed first.
+    boolean refused() {
+        return Recommendation.refused(s.run())
+                && !down()
+                && !leftSet()
+                && s.series().earlier().isEmpty();
+    }
+
+    /// Returns true if no step may be recommended before a check.
+    boolean waits() {
+        ReloadRun run = s.run();
+        // The count may be wrong, so a missing report is no reason to go back.
+        boolean reportsMissing =
+                run.reports().unconfirmed()
+                        && run.verdict().orElseThrow().detail() == Verdict.Detail.UNCONFIRMED
+                        && !down();
+        return reportsMissing || tried.stream().anyMatch(t -> t.holds(Objection.Holds.EVERYTHING));
+    }
+
+    /// Returns true if something needs attention, also if no step helps.
+    boolean open() {
+        return !s.damage().none() || connectionsDown() || held() || (leftSet() && s.troubled());
+    }
+
+    private boolean down() {
+        return s.damage().places().stream().anyMatch(p -> !Probe.Down.tainted(p.words()));
+    }
+
+    private boolean held() {
+        return tried.stream().anyMatch(t -> t.holds(Objection.Holds.THE_MOVE));
+    }
+
+    private boolean leftSet() {
+        return PendingVersions.of(s.run()).entries().stream()
+                .anyMatch(PendingVersions.Entry::pending);
+    }
+
+    /// Returns true if the mounts have started, and only can't save. They can't with the earlier version either.
+    private boolean onlyUnsaved() {
+        List<FollowUp> steps =
+                tried.stream()
+                        .filter(TriedStep::unopposed)
+                        .map(TriedStep::step)
+                        .filter(step -> !ConnectionRules.proposed(step, s.run()))
+                        .toList();
+        return steps.stream().anyMatch(step -> step.kind() == Kind.STEP_DOWN)
+                && steps.stream().noneMatch(FollowUp::repairs);
+    }
+
+    /// Returns true if only tainted mounts are down. They say nothing about the version, and going back doesn't repair them.
+    private boolean onlyTainted() {
+        return !s.damage().none() && !down() && s.run().cells().counts().failed() == 0;
+    }
+}

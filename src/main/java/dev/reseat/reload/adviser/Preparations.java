@@ -1,0 +1,105 @@
+package dev.reseat.reload.adviser;
+
+import dev.reseat.reload.Check;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.UnseenCure;
+import dev.reseat.reload.advice.FollowUp;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.advice.NextStep.Kind;
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.FailedReload;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// Chooses the manual steps that come before a step which can be sent.
+record Preparations(Situation s, ManualSteps manualSteps, StepPlanner planner) {
+
+    /// @param note says why a manual step isn't needed any more
+    record Needed(List<ManualStep> steps, Optional<String> note) {
+        static final Needed NOTHING = of(List.of());
+
+        static Needed of(List<ManualStep> steps) {
+            return new Needed(steps, Optional.empty());
+        }
+    }
+
+    Needed of(FollowUp step, ReloadPlan plan) {
+        Needed own = byKind(step, plan);
+        List<ManualStep> all = new ArrayList<>(own.steps());
+        for (Check unseen : plan.unseenNodeChecks()) {
+            all.add(
+                    plan.reporting().applies()
+                            ? ManualSteps.withoutReports(plan.reporting())
+                            : reachNodes(unseen, plan));
+        }
+        if (step.kind() == Kind.CONTINUE && s.run().reports().unconfirmed()) {
+            all.add(ManualSteps.withoutReports(plan.reporting()));
+        }
+        return new Needed(all, own.note());
+    }
+
+    private Needed byKind(FollowUp step, ReloadPlan plan) {
+        List<ManualStep> restart = manualSteps.missedSetting().stream().toList();
+        return switch (step.kind()) {
+            case CONTINUE -> Needed.of(restart);
+            case GO_BACK ->
+                    checkFiles(plan, c -> c.code() == Check.Code.WAY_BACK_UNCHECKED && c.risk());
+            case STEP_DOWN -> checkFiles(plan, c -> c.code() == Check.Code.SUCCESSOR_NEEDS_FILES);
+            case HEAL, RETRY -> restart.isEmpty() ? beforeRepair(step, plan) : Needed.of(restart);
+        };
+    }
+
+    private static Needed checkFiles(ReloadPlan plan, Predicate<Check> which) {
+        return Needed.of(
+                plan.checks().stream()
+                        .filter(which)
+                        .map(c ->
+                                new ManualStep(ManualStep.Kind.CHECK_FILES, c.text(), c.command()))
+                        .toList());
+    }
+
+    private Needed beforeRepair(FollowUp step, ReloadPlan plan) {
+        List<FailedReload> halfStarted =
+                s.open().stream()
+                        .filter(f -> f.halfStarted() && Situation.reloads(plan, f.mount()))
+                        .toList();
+        if (!halfStarted.isEmpty() && s.damage().none()) {
+            return Needed.of(List.of(manualSteps.beforeRestartOf(halfStarted)));
+        }
+        if (!(step instanceof NextStep reload) || ConnectionRules.proposed(step, s.run())) {
+            return Needed.of(manualSteps.connections().stream().toList());
+        }
+        // A successful repair shows that the cause is gone, unless a mount is down elsewhere.
+        boolean mended = !s.troubled() && s.damage().none() && noneDown(reload.mounts());
+        if (mended || s.onlyUnanswered()) {
+            return Needed.NOTHING;
+        }
+        ProgramFiles found = planner.files(plan);
+        if (manualSteps.copied(found)) {
+            return new Needed(List.of(), Optional.of(manualSteps.copiedTo(reload)));
+        }
+        return Needed.of(List.of(manualSteps.before(reload, found)));
+    }
+
+    private boolean noneDown(List<MountPath> mounts) {
+        return mounts.stream().flatMap(m -> s.now().mount(m).stream()).noneMatch(Assessed::down);
+    }
+
+    private static ManualStep reachNodes(Check unseen, ReloadPlan plan) {
+        Optional<String> cure = UnseenCure.of(plan);
+        if (cure.isPresent()) {
+            return new ManualStep(
+                    ManualStep.Kind.REACH_NODES,
+                    cure.get() + " Or accept that results stay unseen.");
+        }
+        String nodes = unseen.nodes().isEmpty() ? "all nodes" : Plurals.some(unseen.nodes());
+        return new ManualStep(
+                ManualStep.Kind.REACH_NODES,
+                "Make %s reachable for Reseat, or accept that the result there stays unseen."
+                        .formatted(nodes));
+    }
+}

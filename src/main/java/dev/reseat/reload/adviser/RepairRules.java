@@ -1,0 +1,195 @@
+package dev.reseat.reload.adviser;
+
+import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.advice.FollowUp;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.advice.NextStep.Kind;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.traits.ServerTraits.Standbys;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Proposes steps for mounts that don't work, or may not. Each rule is in the list of [Adviser].
+final class RepairRules {
+
+    private RepairRules() {}
+
+    /// Makes another node active. A reload would bring mounts back only until they can't save either.
+    static List<FollowUp> cannotSave(Situation s) {
+        ReloadRun run = s.run();
+        List<MountPath> unsaved =
+                run.cells().counts().failed() == 0
+                        ? List.of()
+                        : run.placedCells()
+                                .filter(p -> run.cannotSave(p.place()))
+                                .map(p -> p.mount().path())
+                                .distinct()
+                                .toList();
+        if (unsaved.isEmpty()) {
+            return List.of();
+        }
+        PlannedNode active = s.active().orElseGet(() -> PlannedNode.activeOf(run.nodes()));
+        return List.of(
+                new NextStep(Kind.STEP_DOWN, unsaved, ReloadScope.LOCAL, List.of(active), null));
+    }
+
+    /// Reloads what is down, at its nodes.
+    static List<FollowUp> down(Situation s) {
+        return needsGlobal(s) ? List.of() : s.following(atTheirNodes(s));
+    }
+
+    /// Reloads what is down on Vault Enterprise, unless it is retried.
+    static List<FollowUp> downOnEnterprise(Situation s, List<FollowUp> urgent) {
+        if (!needsGlobal(s)) {
+            return List.of();
+        }
+        Set<MountPath> mounts = new TreeSet<>(s.down(_ -> true));
+        mounts.addAll(Situation.mountsOf(atTheirNodes(s)));
+        mounts.removeAll(Situation.mountsOf(urgent));
+        return mounts.isEmpty()
+                ? List.of()
+                : s.following(List.of(NextStep.healGlobally(List.copyOf(mounts))));
+    }
+
+    /// Only a global reload brings reports, and reaches the standbys that a failed request has missed.
+    private static boolean needsGlobal(Situation s) {
+        ReloadPlan plan = s.run().plan();
+        return plan.reporting().applies()
+                || (plan.stepsDown() && plan.traits().standbys() == Standbys.SHOW_REPLICATED_STATE);
+    }
+
+    /// Reloads neighbors whose start has failed. Other repairs come first, because they restart the same process.
+    static List<FollowUp> halfStarted(Situation s, List<FollowUp> urgent) {
+        return urgent.isEmpty()
+                ? s.following(remembered(s, s.openHere().filter(FailedReload::halfStarted)))
+                : List.of();
+    }
+
+    /// Reloads doubted mounts once nothing else restarts their process. That is one step, because a doubt keeps no series going.
+    static List<FollowUp> doubted(Situation s, List<FollowUp> urgent) {
+        List<NextStep> each = remembered(s, s.openHere().filter(FailedReload::doubted));
+        if (each.isEmpty() || !urgent.isEmpty() || MoveRules.unfinished(s)) {
+            return List.of();
+        }
+        List<MountPath> mounts = Situation.mountsOf(each).stream().sorted().toList();
+        if (s.run().plan().reporting().applies()) {
+            return s.following(List.of(NextStep.healGlobally(mounts)));
+        }
+        return s.following(
+                List.of(
+                        NextStep.heal(
+                                mounts,
+                                each.stream().flatMap(step -> step.nodes().stream()).toList())));
+    }
+
+    /// A repair looks only at its own nodes and mounts, so earlier runs may have left more. The plan's own mounts come first.
+    private static List<NextStep> atTheirNodes(Situation s) {
+        List<NextStep> steps = seenDown(s);
+        if (steps.isEmpty()) {
+            steps = remembered(s, s.openHere().filter(f -> isStillDown(f, s.now())));
+        }
+        if (steps.isEmpty()) {
+            steps = remembered(s, followers(s));
+        }
+        Set<MountPath> planned =
+                s.run().plan().mounts().stream()
+                        .map(PlannedMount::path)
+                        .collect(Collectors.toSet());
+        return steps.stream()
+                .sorted(Comparator.comparing(step -> Collections.disjoint(step.mounts(), planned)))
+                .toList();
+    }
+
+    private static List<NextStep> seenDown(Situation s) {
+        Map<PlannedNode, List<MountPath>> needed = new LinkedHashMap<>();
+        ReloadRun run = s.run();
+        ReloadPlan plan = run.plan();
+        boolean standbysReload = plan.traits().standbys() == Standbys.ANSWER_FOR_THEMSELVES;
+        for (int n = 0; n < run.nodes().size(); n++) {
+            PlannedNode node = run.nodes().get(n);
+            if (node.unseen() == null && plan.followsActive()) {
+                needed.put(s.active().orElse(node), s.down(_ -> true));
+            } else if (node.unseen() == null && (n == 0 || standbysReload)) {
+                needed.put(node, s.down(p -> p.node().equals(node.name())));
+            }
+        }
+        // Mounts can be down at nodes outside the plan, for example after a step-down.
+        Set<NodeAddress> planned =
+                plan.nodes().stream().map(PlannedNode::asked).collect(Collectors.toSet());
+        for (Node node : s.nodes()) {
+            if (!plan.followsActive()
+                    && (standbysReload || node.active())
+                    && !planned.contains(node.asked())) {
+                needed.put(PlannedNode.of(node), s.down(p -> p.node().equals(node.name())));
+            }
+        }
+        return heal(needed);
+    }
+
+    /// Heals failures of the memory at their nodes.
+    private static List<NextStep> remembered(Situation s, Stream<FailedReload> failures) {
+        List<FailedReload> curable =
+                failures.filter(f ->
+                                s.now()
+                                        .mount(f.mount().path())
+                                        .filter(a -> !a.tainted())
+                                        .isPresent())
+                        .toList();
+        boolean standbysRun = s.now().snapshot().traits().othersRunPlugins();
+        Map<PlannedNode, List<MountPath>> needed = new LinkedHashMap<>();
+        for (Node node : s.nodes()) {
+            needed.put(
+                    PlannedNode.of(node),
+                    curable.stream()
+                            .filter(f -> standbysRun ? f.node().is(node) : node.active())
+                            .map(f -> f.mount().path())
+                            .distinct()
+                            .sorted()
+                            .toList());
+        }
+        return heal(needed);
+    }
+
+    /// Nodes that need the same mounts share one reload, node by node.
+    private static List<NextStep> heal(Map<PlannedNode, List<MountPath>> needed) {
+        Map<List<MountPath>, List<PlannedNode>> nodes = new LinkedHashMap<>();
+        needed.forEach(
+                (node, mounts) -> nodes.computeIfAbsent(mounts, _ -> new ArrayList<>()).add(node));
+        nodes.remove(List.<MountPath>of());
+        return nodes.entrySet().stream().map(e -> NextStep.heal(e.getKey(), e.getValue())).toList();
+    }
+
+    private static boolean isStillDown(FailedReload failure, Assessment now) {
+        return failure.sign() == FailedReload.Sign.DOWN
+                && now.mount(failure.mount().path()).filter(Assessed::down).isPresent();
+    }
+
+    /// Finds the failures of a repaired mount that still stand at other nodes, such as standbys that followed a failed
+    /// initialization. Waits for that repair, because a failure would take the mount down there.
+    private static Stream<FailedReload> followers(Situation s) {
+        if (s.series().earlier().isEmpty() || s.troubled()) {
+            return Stream.empty();
+        }
+        ReloadPlan plan = s.run().plan();
+        return plan.mounts().stream()
+                .flatMap(m -> s.now().failuresOf(plan.locate(m)).stream())
+                .filter(f -> f.node().alone());
+    }
+}
