@@ -11,6 +11,7 @@ import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.plan.PluginChange;
+import dev.reseat.reload.plan.StrandedMounts;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
 import dev.reseat.reload.state.EventText;
 import dev.reseat.reload.state.Progress;
@@ -176,6 +177,15 @@ final class ChangeWorkflow {
         boolean causeStays = plan.fails() && session.trials(plan).stream().anyMatch(Trial::fails);
         if (causeStays && !options.accepted.contains(Check.Code.FAILS_ON_NODE.name())) {
             offerWayBack(plan);
+        }
+        if (!options.accepted.contains(Check.Code.NEIGHBOR_CANNOT_START.name())) {
+            StrandedMounts.along(now, plan)
+                    .ifPresent(move ->
+                            new OtherPlan(call, options, rehearse, now)
+                                    .print(
+                                            "MOVE_ALONG",
+                                            "Move all mounts that would go down, in one request",
+                                            move));
         }
         review(plan);
         boolean rehearses = rehearse ? rehearsable(plan) : session.wantsRehearsal(plan);

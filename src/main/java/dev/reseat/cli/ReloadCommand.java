@@ -41,7 +41,7 @@ final class ReloadCommand extends Subcommand {
             order = 1,
             paramLabel = "NAME",
             description =
-                    "Reload a plugin in one request. With --to or --pace, its mounts are named instead. A database plugin needs --to, and moves its connections.")
+                    "Reload a plugin in one request. With --to or --pace, or if the other type has mounts of that name, its mounts are named instead. A database plugin needs --to, and moves its connections.")
     @Nullable String plugin;
 
     @Option(

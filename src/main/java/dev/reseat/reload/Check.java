@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /// A result that the user should read before a reload.
 ///
 /// @param text a sentence for the user
-/// @param fails true for [Code#FAILS_ON_NODE]. Older journals have only this field for it.
+/// @param fails true for [Code#FAILS_ON_NODE] and [Code#NEIGHBOR_CANNOT_START]. Older journals have only this field for the first.
 /// @param rehearsal the run that found it; null if it was found in another way
 /// @param command shell commands that help; empty if there are none
 /// @param nodes names of the nodes that it is about; empty if it names none
@@ -159,6 +159,10 @@ public record Check(
 
         // Other mounts
         RESTARTS_NEIGHBORS,
+        /// Mounts that work may lose their process, and couldn't start again. The plan is sent only if the user overrides this.
+        NEIGHBOR_CANNOT_START,
+        /// Mounts share one request at any pace, because the first would take the others down.
+        RELOADS_TOGETHER,
         /// The version has another binary now, which all mounts of its process will run.
         REGISTERED_AGAIN,
         NAMESPACES_UNREAD,
@@ -220,7 +224,14 @@ public record Check(
 
     /// Creates a check about nodes.
     public Check(Level level, Code code, List<String> nodes, String text, String command) {
-        this(level, text, code == Code.FAILS_ON_NODE, null, command, code, nodes);
+        this(
+                level,
+                text,
+                code == Code.FAILS_ON_NODE || code == Code.NEIGHBOR_CANNOT_START,
+                null,
+                command,
+                code,
+                nodes);
     }
 
     /// Returns a copy that names the rehearsal which found it.

@@ -160,6 +160,23 @@ public record ReloadPlan(
                 processes);
     }
 
+    /// Returns a copy with the same mounts in other requests.
+    public ReloadPlan divided(List<PlannedMount> ordered, List<Step> requests) {
+        return new ReloadPlan(
+                id,
+                origin,
+                choice,
+                ordered,
+                nodes,
+                requests,
+                leftOut,
+                interrupted,
+                checks,
+                connections,
+                reporting,
+                processes);
+    }
+
     /// Returns a copy that ends these processes, and so interrupts their other mounts.
     public ReloadPlan ending(List<SharedProcess> shared) {
         return new ReloadPlan(
@@ -309,7 +326,7 @@ public record ReloadPlan(
         return !steps.isEmpty() && checks.stream().noneMatch(c -> c.level() == Check.Level.STOP);
     }
 
-    /// Returns true if a node was found that can't start a new version, so that the user has to override this.
+    /// Returns true if something that it starts or restarts is known to fail, so that the user has to override this.
     public boolean fails() {
         return checks.stream().anyMatch(Check::fails);
     }

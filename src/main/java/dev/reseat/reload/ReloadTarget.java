@@ -10,7 +10,8 @@ import java.util.List;
 
 /// Target of a plan. A reload takes one plugin or a list of mounts, never both.
 public sealed interface ReloadTarget {
-    /// Every mount of a plugin in the namespace, as one request by name.
+    /// Every mount of a plugin in the namespace, as one request by name. Servers ignore the type, so the planner lists the mounts
+    /// if the other type has that name too.
     record OfPlugin(PluginType type, String name) implements ReloadTarget {}
 
     record OfMounts(List<MountPath> mounts) implements ReloadTarget {

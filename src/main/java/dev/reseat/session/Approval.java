@@ -25,7 +25,10 @@ public record Approval(
         String ticket) {
     /// The codes that [#risks(ReloadPlan)] can have.
     public static final List<Check.Code> RISKS =
-            List.of(Check.Code.FAILS_ON_NODE, Check.Code.UNSEEN_NODES);
+            List.of(
+                    Check.Code.FAILS_ON_NODE,
+                    Check.Code.UNSEEN_NODES,
+                    Check.Code.NEIGHBOR_CANNOT_START);
 
     public Approval {
         accepted = Set.copyOf(accepted);

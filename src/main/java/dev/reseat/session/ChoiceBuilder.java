@@ -16,6 +16,7 @@ import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.DatabaseConnection;
@@ -108,9 +109,13 @@ public final class ChoiceBuilder {
                         .filter(m -> m.plugin().equals(plugin) && !m.singleton())
                         .map(Mount::path)
                         .collect(Collectors.toSet());
-        return all.equals(chosen)
-                ? Optional.of(new ReloadTarget.OfPlugin(one.get().path().type(), plugin))
-                : Optional.empty();
+        boolean bothTypes = all.stream().map(MountPath::type).distinct().count() > 1;
+        // Servers that take no auth mount in a list leave no other way.
+        if (!all.equals(chosen) || (bothTypes && assessment.snapshot().traits().authByPath())) {
+            return Optional.empty();
+        }
+        PluginType type = bothTypes ? PluginType.AUTH : one.get().path().type();
+        return Optional.of(new ReloadTarget.OfPlugin(type, plugin));
     }
 
     /// Returns the mounts that an ended run has handled: those whose requests all reached a server, and

@@ -49,7 +49,9 @@ public enum Scope {
                             paths.stream().flatMap(path -> now.mount(path).stream());
                     case ReloadTarget.OfPlugin plugin ->
                             now.mounts().stream()
-                                    .filter(a -> a.mount().plugin().equals(plugin.name()));
+                                    .filter(a ->
+                                            a.mount().plugin().equals(plugin.name())
+                                                    && a.mount().path().type() == plugin.type());
                     default -> Stream.empty();
                 };
         return mounts.anyMatch(a ->

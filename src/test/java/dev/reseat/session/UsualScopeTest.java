@@ -121,6 +121,17 @@ class UsualScopeTest {
     }
 
     @Test
+    void withoutASpareVoterAnUnchangedBuildWarnsToo() {
+        ClusterSnapshot two =
+                withLastNode(n -> n.answered(n.asked(), NodeRole.UNKNOWN, SealStatus.SEALED, ""))
+                        .withSecrets(Example.known(List.of(DOCS.setTo(Plans.OLD.version()))));
+        assertTrue(plan(two, Scope.NODE_BY_NODE).says(Check.Code.CLUSTER_MAY_STOP));
+        assertFalse(
+                plan(two, Scope.THIS_NODE).says(Check.Code.CLUSTER_MAY_STOP),
+                "the active node doesn’t crash");
+    }
+
+    @Test
     void aSingleNodeHearsNothingAboutStandbys() {
         ClusterSnapshot alone = BAO.withNodes(Example.known(Example.threeNodes().subList(0, 1)));
         ReloadPlan plan = plan(alone, usual(alone, EXTERNAL));

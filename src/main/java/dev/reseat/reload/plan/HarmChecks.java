@@ -47,8 +47,9 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
     }
 
     private void what() {
-        if (plan.choice().target() instanceof ReloadTarget.OfPlugin) {
+        if (plan.choice().target() instanceof ReloadTarget.OfPlugin named) {
             byName();
+            namesakes(named);
             plan.mounts().forEach(this::notInCatalog);
         } else if (plan.mounts().isEmpty()) {
             found.stop(Code.NO_MOUNTS, "None of the selected mounts can be reloaded.");
@@ -60,6 +61,22 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
             cannotSave();
         }
         builtins();
+    }
+
+    /// The planner avoids these with a list of mounts, except on servers that take no auth mount in a list.
+    private void namesakes(ReloadTarget.OfPlugin named) {
+        List<String> others =
+                plan.mounts().stream()
+                        .filter(m -> m.path().type() != named.type())
+                        .map(m -> m.path().value())
+                        .toList();
+        if (!others.isEmpty()) {
+            found.warn(
+                    RiskKind.HITS_OTHERS,
+                    Code.RESTARTS_NEIGHBORS,
+                    "This server reloads auth methods only by name, so it reloads %s too."
+                            .formatted(Plurals.some(others)));
+        }
     }
 
     /// In a list of mounts the planner leaves these out.

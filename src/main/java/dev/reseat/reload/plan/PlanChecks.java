@@ -35,6 +35,7 @@ final class PlanChecks {
     private final Instant now;
     private final StartEvidence evidence;
     private final FailureChecks failures;
+    private final StrandedMounts stranded;
     private final CheckList found = new CheckList();
 
     PlanChecks(
@@ -42,7 +43,8 @@ final class PlanChecks {
             ReloadPlan plan,
             Instant now,
             StartEvidence evidence,
-            FailureChecks failures) {
+            FailureChecks failures,
+            StrandedMounts stranded) {
         this.assessment = assessment;
         this.snapshot = assessment.snapshot();
         this.traits = snapshot.traits();
@@ -50,6 +52,7 @@ final class PlanChecks {
         this.now = now;
         this.evidence = evidence;
         this.failures = failures;
+        this.stranded = stranded;
     }
 
     List<Check> all() {
@@ -93,6 +96,7 @@ final class PlanChecks {
         new NodeChecks(snapshot, plan, found).add(ExpectedNodes.absent(assessment));
         new HarmChecks(assessment, plan, found, evidence).add();
         new NeighborChecks(snapshot, plan, found).add();
+        stranded.addTo(found, plan);
         new PinChecks(assessment, plan, found).add();
         new EntryChecks(assessment, plan, found).add();
         new ReplicationChecks(snapshot, plan, found).add();

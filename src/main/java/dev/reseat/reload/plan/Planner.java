@@ -19,6 +19,7 @@ import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
@@ -74,6 +75,12 @@ public final class Planner {
         ServerTraits traits = snapshot.traits();
         List<LeftOut> leftOut = new ArrayList<>();
         List<Assessed> chosen = chosen(assessment, wanted.target(), leftOut);
+        if (wanted.target() instanceof ReloadTarget.OfPlugin named
+                && hasNamesake(named, chosen, traits)) {
+            List<Assessed> own =
+                    chosen.stream().filter(a -> a.mount().path().type() == named.type()).toList();
+            return plan(assessment, listing(wanted, own), connection);
+        }
         ReloadChoice choice = LatestMounts.keeping(wanted, chosen);
         List<PlannedMount> mounts = new ArrayList<>();
         List<PlannedNode> nodes =
@@ -119,7 +126,12 @@ public final class Planner {
         }
         StepSplitter.Cut cut =
                 StepSplitter.cut(
-                        mounts, canaries, unfinished, choice, traits, nodes, snapshot.namespace());
+                        mounts,
+                        new StepSplitter.Order(canaries, unfinished, Set.of()),
+                        choice,
+                        traits,
+                        nodes,
+                        snapshot.namespace());
 
         ReloadPlan bare =
                 new ReloadPlan(
@@ -150,7 +162,15 @@ public final class Planner {
                         connections,
                         new ReportChecks(snapshot, nodes).reporting(choice.scope()),
                         List.of());
-        ReloadPlan located = bare.ending(SharedProcesses.of(assessment, bare));
+        SharedProcesses processes = new SharedProcesses(assessment, bare);
+        StrandedMounts stranded = new StrandedMounts(assessment, bare, processes);
+        Set<MountPath> together = stranded.together(bare);
+        if (!together.isEmpty()) {
+            StepSplitter.Order order = new StepSplitter.Order(canaries, unfinished, together);
+            cut = StepSplitter.cut(mounts, order, choice, traits, nodes, snapshot.namespace());
+            bare = bare.divided(cut.mounts(), cut.steps());
+        }
+        ReloadPlan located = bare.ending(processes.with(assessment.failures()));
         List<Check> checks =
                 connection.readOnly()
                         ? List.of(
@@ -163,9 +183,17 @@ public final class Planner {
                                         located,
                                         clock.instant(),
                                         evidence.apply(located),
-                                        failures)
+                                        failures,
+                                        stranded)
                                 .all();
         return located.with(located.origin(), checks);
+    }
+
+    /// Returns true if a request by name would also reload a plugin of the other type, and a list can avoid that.
+    private static boolean hasNamesake(
+            ReloadTarget.OfPlugin named, List<Assessed> byName, ServerTraits traits) {
+        return byName.stream().anyMatch(a -> a.mount().path().type() != named.type())
+                && (named.type() != PluginType.AUTH || traits.authByPath());
     }
 
     private static boolean canBeListed(

@@ -44,9 +44,7 @@ record QuorumChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) 
         if (standbys && plan.everywhere()) {
             mayStop(
                     "The whole cluster can stop: if the plugin fails on the standbys, one write to its mount crashes them all.");
-        } else if (standbys
-                && new NodeBuilds(snapshot).changedBy(plan.mounts(), plan.nodes())
-                && needsEachVoter(running.all())) {
+        } else if (standbys && needsEachVoter(running.all())) {
             mayStop(
                     "The whole cluster can stop: it has no voter to spare, and a standby on which the plugin fails can crash.");
         }

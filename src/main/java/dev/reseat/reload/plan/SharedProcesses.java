@@ -19,6 +19,7 @@ import dev.reseat.vault.snapshot.FailedReloads;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.ProcessKey;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,34 +30,42 @@ import java.util.stream.Stream;
 /// Finds the plugin processes that a planned mount may share with others, in any namespace. [ProcessKey] decides who shares.
 public final class SharedProcesses {
 
-    private final List<Member> members;
     private final Set<MountLocation> planned;
+    private final Map<ProcessKey, List<Member>> ended = new LinkedHashMap<>();
 
     /// A mount that holds a process at a node.
-    record Member(NodeAddress node, MountLocation mount, ProcessKey process) {}
+    record Member(NodeAddress node, MountLocation mount, PluginBuild running, ProcessKey process) {}
 
     SharedProcesses(Assessment assessment, ReloadPlan plan) {
-        this.members =
+        this.planned = plan.mounts().stream().map(plan::locate).collect(toSet());
+        List<Member> members =
                 reached(assessment, plan).stream()
                         .flatMap(row -> member(row, plan).stream())
                         .toList();
-        this.planned = plan.mounts().stream().map(plan::locate).collect(toSet());
+        Set<List<Object>> stopped =
+                members.stream()
+                        .filter(m -> planned.contains(m.mount()))
+                        .map(m -> List.<Object>of(m.node(), m.process()))
+                        .collect(toSet());
+        for (Member m : members) {
+            if (stopped.contains(List.of(m.node(), m.process()))) {
+                ended.computeIfAbsent(m.process(), _ -> new ArrayList<>()).add(m);
+            }
+        }
+        ended.values().removeIf(all -> all.stream().map(Member::mount).distinct().count() < 2);
     }
 
     private static Optional<Member> member(Row row, ReloadPlan plan) {
         return ProcessKey.held(row.mount().path(), row.plugin(), row.running(), plan.traits())
-                .map(process -> new Member(row.node(), row.mount(), process));
+                .map(process -> new Member(row.node(), row.mount(), row.running(), process));
     }
 
-    static List<SharedProcess> of(Assessment assessment, ReloadPlan plan) {
-        FailedReloads known = assessment.failures();
+    /// Returns the processes as a plan stores them.
+    List<SharedProcess> with(FailedReloads known) {
         // Notes count too: neither time nor a restart removes a cause.
         List<FailedReload> open =
                 Stream.concat(known.standing().stream(), known.old().stream()).toList();
-        SharedProcesses processes = new SharedProcesses(assessment, plan);
-        return processes.ended().values().stream()
-                .map(all -> processes.shared(all).after(open))
-                .toList();
+        return ended.values().stream().map(all -> shared(all).after(open)).toList();
     }
 
     /// Returns true if the canary keeps its version, and so restarts a process that later mounts of the plan may share.
@@ -108,22 +117,10 @@ public final class SharedProcesses {
         return rows;
     }
 
-    /// Finds the shared processes that a planned mount leaves, with their members. The process that it joins keeps running, and so
+    /// Returns the shared processes that a planned mount leaves, with their members. The process that it joins keeps running, and so
     /// does an older binary of that version (seen on OpenBao 2.6.1 and 2.7.2).
     Map<ProcessKey, List<Member>> ended() {
-        Set<List<Object>> stopped =
-                members.stream()
-                        .filter(m -> planned.contains(m.mount()))
-                        .map(m -> List.<Object>of(m.node(), m.process()))
-                        .collect(toSet());
-        Map<ProcessKey, List<Member>> ended = new LinkedHashMap<>();
-        for (Member m : members) {
-            if (stopped.contains(List.of(m.node(), m.process()))) {
-                ended.computeIfAbsent(m.process(), _ -> new ArrayList<>()).add(m);
-            }
-        }
-        ended.values().removeIf(all -> all.stream().map(Member::mount).distinct().count() < 2);
-        return ended;
+        return Collections.unmodifiableMap(ended);
     }
 
     private SharedProcess shared(List<Member> all) {

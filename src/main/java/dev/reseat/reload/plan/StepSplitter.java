@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 /// set before the mounts are reloaded: on all of them, or on those of each request. External plugins come
 /// before builtins, one plugin after another. Mounts that change come first, so that a canary can be verified.
 /// Before them come those that only some nodes have changed. A mount on which the same build has failed is the very first, alone
-/// at any pace.
+/// at any pace. Mounts that a first one would take down share the last request of their plugin, at any pace too.
 final class StepSplitter {
     private static final int FEW = 5;
 
@@ -56,22 +56,29 @@ final class StepSplitter {
         this.namespace = namespace;
     }
 
-    /// @param failed the mounts on which the same build has failed, the likeliest to fail again first
-    /// @param unfinished the mounts that run their build on some nodes only
+    /// The mounts that don't follow the usual order.
+    ///
+    /// @param failed those on which the same build has failed, the likeliest to fail again first
+    /// @param unfinished those that run their build on some nodes only
+    /// @param together those whose process can't start again
+    record Order(List<MountPath> failed, Set<MountPath> unfinished, Set<MountPath> together) {}
+
+    /// Returns the most mounts that one request names.
+    static int largest(ServerTraits traits) {
+        return traits.jsonStrings() == 0 ? LARGEST : Math.min(LARGEST, traits.jsonStrings() / 2);
+    }
+
     static Cut cut(
             List<PlannedMount> mounts,
-            List<MountPath> failed,
-            Set<MountPath> unfinished,
+            Order order,
             ReloadChoice choice,
             ServerTraits traits,
             List<PlannedNode> nodes,
             Namespace namespace) {
         StepSplitter steps = new StepSplitter(choice, traits, namespace);
-        int largest =
-                traits.jsonStrings() == 0 ? LARGEST : Math.min(LARGEST, traits.jsonStrings() / 2);
         switch (choice.target()) {
             case ReloadTarget.OfPlugin p -> steps.byName(p.name(), mounts);
-            case ReloadTarget.OfMounts _ -> steps.byMounts(mounts, failed, unfinished, largest);
+            case ReloadTarget.OfMounts _ -> steps.byMounts(mounts, order);
             case ReloadTarget.Rehearsal _, ReloadTarget.Connections _ -> {
                 return new Cut(List.of(), List.of());
             }
@@ -208,14 +215,11 @@ final class StepSplitter {
                 mounts.size());
     }
 
-    private void byMounts(
-            List<PlannedMount> chosen,
-            List<MountPath> failed,
-            Set<MountPath> unfinished,
-            int largest) {
+    private void byMounts(List<PlannedMount> chosen, Order order) {
+        List<MountPath> failed = order.failed();
         Map<MountPath, Integer> rank = new HashMap<>();
         failed.forEach(path -> rank.put(path, rank.size()));
-        unfinished.forEach(path -> rank.putIfAbsent(path, failed.size()));
+        order.unfinished().forEach(path -> rank.putIfAbsent(path, failed.size()));
         List<PlannedMount> mounts = new ArrayList<>(chosen);
         mounts.sort(Comparator.comparingInt(m -> rank.getOrDefault(m.path(), rank.size())));
         if (!failed.isEmpty() && !mounts.getFirst().external() && mounts.size() > 1) {
@@ -233,12 +237,18 @@ final class StepSplitter {
         }
         for (List<PlannedMount> plugin : external.values()) {
             List<PlannedMount> changingFirst = new ArrayList<>(plugin);
+            changingFirst.removeIf(m -> order.together().contains(m.path()));
             changingFirst.sort(
                     Comparator.comparingInt(
                             m -> rank.containsKey(m.path()) ? 0 : m.changes() ? 1 : 2));
-            external(changingFirst, failed.contains(changingFirst.getFirst().path()));
+            if (!changingFirst.isEmpty()) {
+                external(changingFirst, failed.contains(changingFirst.getFirst().path()));
+            }
+            lists(
+                    plugin.stream().filter(m -> order.together().contains(m.path())).toList(),
+                    largest(traits));
         }
-        lists(builtins, choice.pace() == Pace.ONE_BY_ONE ? 1 : largest);
+        lists(builtins, choice.pace() == Pace.ONE_BY_ONE ? 1 : largest(traits));
     }
 
     private void external(List<PlannedMount> mounts, boolean firstFailed) {

@@ -6,6 +6,7 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.plan.StrandedMounts;
 import dev.reseat.session.ChoiceBuilder;
 import dev.reseat.session.Scope;
 import dev.reseat.session.Session;
@@ -38,12 +39,14 @@ record PlanInput(
     /// @param number increases with each request
     /// @param wholePlugin the plugin whose mounts are exactly the selected ones
     /// @param alarming as in [Session#alarming]
+    /// @param along the move that also has the mounts which the plan would leave down
     record Planned(
             long number,
             Optional<ReloadTarget.OfPlugin> wholePlugin,
             Optional<VersionOptions> versions,
             ReloadPlan plan,
-            boolean alarming) {}
+            boolean alarming,
+            Optional<ReloadChoice> along) {}
 
     /// @param recommended true if this is the recommended step, unaltered
     Planned plan(long number, Assessment now, Session session, boolean recommended) {
@@ -68,6 +71,12 @@ record PlanInput(
                                 to.pinning(),
                                 earlier);
         ReloadPlan plan = session.draft(now, choice);
-        return new Planned(number, whole, versions, plan, session.alarming(plan, recommended));
+        return new Planned(
+                number,
+                whole,
+                versions,
+                plan,
+                session.alarming(plan, recommended),
+                StrandedMounts.along(now, plan));
     }
 }

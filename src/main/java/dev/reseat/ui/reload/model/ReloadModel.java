@@ -395,6 +395,15 @@ public final class ReloadModel {
                 .ifPresent(plugin -> options.moveTo(plugin, version));
     }
 
+    /// Finds the action that plans to move the mounts along which the shown plan would leave down. Empty if no move can.
+    public Optional<Runnable> moveAlong() {
+        ReloadChoice along = offered.flatMap(PlanInput.Planned::along).orElse(null);
+        if (along != null && along.target() instanceof ReloadTarget.OfMounts(var mounts)) {
+            return Optional.of(() -> move(mounts, Objects.requireNonNull(along.version())));
+        }
+        return Optional.empty();
+    }
+
     /// Plans a step after a verdict, or a repair from the details. Sends nothing. Does nothing during a reload.
     public void follow(FollowUp step) {
         if (state.get().underWay()) {

@@ -89,6 +89,31 @@ public final class PlanCards {
                                                         ErrorText.shortenedIn(c.text(), known)))));
     }
 
+    /// Returns the mounts that the plan would leave down, although it doesn't reload them. Empty if there are none.
+    ///
+    /// @param moveAlong plans to move them too; empty if no move can
+    static Optional<Card> stranded(ReloadPlan plan, Optional<Runnable> moveAlong) {
+        List<Check> stranded =
+                plan.checks().stream()
+                        .filter(c -> c.code() == Check.Code.NEIGHBOR_CANNOT_START)
+                        .toList();
+        if (stranded.isEmpty()) {
+            return Optional.empty();
+        }
+        Action[] move =
+                moveAlong.stream()
+                        .map(run ->
+                                Action.recommended(
+                                        "reload-move-along",
+                                        Messages.text("reload.moveAlong"),
+                                        run))
+                        .toArray(Action[]::new);
+        return Optional.of(
+                Card.framed("reload-stranded", Tone.DANGER, Messages.text("reload.stranded"))
+                        .with(lines(stranded, c -> TextLine.plain(c.text())))
+                        .with(move));
+    }
+
     /// @param rights checks for rights that the token lacks
     static Card denied(List<Check> rights) {
         return Card.framed("reload-denied", Tone.ATTENTION, rights.getFirst().text())

@@ -131,6 +131,7 @@ public final class PlanView extends VBox {
         }
         PlanCards.failedBefore(plan, alarming, model.failures()).ifPresent(notices::add);
         PlanCards.stops(plan).ifPresent(notices::add);
+        PlanCards.stranded(plan, model.moveAlong()).ifPresent(notices::add);
         if (plan.steps().isEmpty() && !plan.leftOut().isEmpty()) {
             notices.add(PlanCards.skipped(plan));
         }

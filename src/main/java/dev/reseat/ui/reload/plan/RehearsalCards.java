@@ -37,7 +37,7 @@ record RehearsalCards(
 
     /// The button that finds out if the versions start.
     Optional<Action> button() {
-        if (known.busy() || !(known.offered() || plan.fails())) {
+        if (known.busy() || !(known.offered() || plan.says(Check.Code.FAILS_ON_NODE))) {
             return Optional.empty();
         }
         List<PluginChange> changes =
@@ -52,7 +52,7 @@ record RehearsalCards(
                                         ? Messages.text("reload.rehearse.start", what)
                                         : Messages.text("reload.rehearse.start.active", what);
         Action button =
-                plan.fails() && !failedNodes().isEmpty()
+                plan.says(Check.Code.FAILS_ON_NODE) && !failedNodes().isEmpty()
                         ? Action.recommended("reload-rehearse", text, check)
                         : Action.plain("reload-rehearse", text, check);
         return Optional.of(
@@ -133,7 +133,7 @@ record RehearsalCards(
         if (cards.isEmpty()) {
             // until the nodes have answered again
             plan.checks().stream()
-                    .filter(Check::fails)
+                    .filter(c -> c.code() == Check.Code.FAILS_ON_NODE)
                     .forEach(c -> cards.add(card(cards, Tone.DANGER, c.text())));
         }
         return !nodes.isEmpty();

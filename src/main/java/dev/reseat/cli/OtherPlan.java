@@ -1,0 +1,63 @@
+package dev.reseat.cli;
+
+import dev.reseat.cli.Output.Tone;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadTarget;
+import dev.reseat.session.ChoiceBuilder;
+import dev.reseat.session.Scope;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Assessment;
+import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Prints the command for another reload, in place of one that can't work as it is.
+record OtherPlan(Invocation call, ApprovalOptions approval, boolean rehearse, Assessment now) {
+
+    /// Prints it as the only next step.
+    ///
+    /// @param kind for scripts
+    void print(String kind, String purpose, ReloadChoice choice) {
+        ShellCommand command = command(choice);
+        Output out = call.output();
+        out.say(Tone.STRONG, "Next: " + purpose + ":");
+        out.say("  " + command.text());
+        ObjectNode next =
+                out.document()
+                        .putArray("next")
+                        .addObject()
+                        .put("kind", kind)
+                        .put("recommended", true)
+                        .put("command", command.text());
+        command.arguments().forEach(next.putArray("arguments")::add);
+        next.putArray("before");
+    }
+
+    private ShellCommand command(ReloadChoice choice) {
+        ShellCommand command = call.command("reload");
+        if (choice.target() instanceof ReloadTarget.OfPlugin(PluginType type, String name)) {
+            command.option("--plugin", name).option("--type", EnumOptions.of(type));
+        } else if (choice.target() instanceof ReloadTarget.OfMounts(List<MountPath> mounts)) {
+            mounts.forEach(m -> command.option("--mount", m));
+            command.option(
+                    "--pace",
+                    choice.pace() == ChoiceBuilder.USUAL_PACE
+                            ? null
+                            : EnumOptions.of(choice.pace()));
+        }
+        command.option("--to", choice.version());
+        where(choice, command);
+        approval.repeatIn(call.withTarget(command).flag("--rehearse", rehearse));
+        return command;
+    }
+
+    /// Names scope or nodes, unless the command would choose the same.
+    private void where(ReloadChoice choice, ShellCommand command) {
+        Scope scope = Scope.of(choice);
+        if (!choice.nodes().equals(scope.nodes(List.of(), now.snapshot()))) {
+            choice.nodes().forEach(node -> command.option("--node", node));
+        } else if (scope != Scope.usual(now, choice.target(), choice.version(), List.of())) {
+            command.option("--scope", EnumOptions.of(scope));
+        }
+    }
+}
