@@ -9,6 +9,7 @@ import dev.reseat.reload.advice.RunFailures;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.FirstError;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.RunReporting;
 import dev.reseat.reload.verdict.AttentionNeeded;
@@ -17,6 +18,7 @@ import dev.reseat.text.Plurals;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.PluginBuild;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -115,19 +117,22 @@ final class RunText {
                         .anyMatch(p ->
                                 run.cannotSave(p.place())
                                         && OneLine.of(p.cell().state().detail()).equals(words));
-        Stream<PlannedMount> inCells =
+        Stream<String> inCells =
                 run.placedCells()
                         .filter(p -> OneLine.of(p.cell().state().detail()).equals(words))
-                        .map(ReloadRun.Placed::mount);
+                        .map(p -> file(p.mount(), p.tried(), catalog));
         Stream<PlannedMount> reported =
                 run.reports().errors().stream()
                         .filter(e -> OneLine.of(e.words()).equals(words))
                         .flatMap(e -> e.mounts().stream());
+        Stream<PlannedMount> first =
+                FirstError.of(run).filter(e -> OneLine.of(e.words()).equals(words)).stream()
+                        .flatMap(e -> e.mounts().stream());
         List<String> files =
-                Stream.concat(inCells, reported)
-                        .map(m ->
-                                catalog.flatMap(m::file)
-                                        .orElse(PluginErrorGuide.fileOf(m.plugin(), m.expected())))
+                Stream.concat(
+                                inCells,
+                                Stream.concat(reported, first)
+                                        .map(m -> file(m, m.expected(), catalog)))
                         .distinct()
                         .toList();
         return PluginErrorGuide.explain(
@@ -139,8 +144,35 @@ final class RunText {
                 .map(PluginErrorGuide.Advice::sentences);
     }
 
-    /// Returns the places that have failed or are down, by the server's message.
+    private static String file(
+            PlannedMount mount, Optional<PluginBuild> build, Optional<Catalog> catalog) {
+        return catalog.flatMap(c ->
+                        build.flatMap(b -> c.row(mount.path().type(), mount.plugin(), b.version()))
+                                .flatMap(c::file))
+                .orElse(PluginErrorGuide.fileOf(mount.plugin(), build));
+    }
+
+    /// Returns the places that have failed or are down, by the server's message. That of the first failure comes first.
     private static Map<String, Set<String>> messages(ReloadRun run) {
+        Map<String, Set<String>> found = placesByMessage(run);
+        FirstError first = FirstError.of(run).orElse(null);
+        if (first == null || run.verdict().filter(v -> first.isIn(v.beside())).isPresent()) {
+            return found;
+        }
+        Map<String, Set<String>> ordered = new LinkedHashMap<>();
+        found.entrySet().stream()
+                .filter(e -> first.isIn(e.getKey()))
+                .forEach(e -> ordered.put(e.getKey(), e.getValue()));
+        if (ordered.isEmpty()) {
+            Set<String> places = new LinkedHashSet<>();
+            first.mounts().forEach(m -> places.add(m.path() + " on " + first.node()));
+            ordered.put(OneLine.of(first.words()), places);
+        }
+        ordered.putAll(found);
+        return ordered;
+    }
+
+    private static Map<String, Set<String>> placesByMessage(ReloadRun run) {
         Map<String, Set<String>> places = new LinkedHashMap<>();
         Function<String, Set<String>> with =
                 words -> places.computeIfAbsent(OneLine.of(words), _ -> new LinkedHashSet<>());

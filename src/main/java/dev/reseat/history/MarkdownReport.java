@@ -368,7 +368,7 @@ final class MarkdownReport {
         Set<Failure> failures = new LinkedHashSet<>();
         for (var placed : run.placedCells().filter(p -> p.cell().state().bad()).toList()) {
             PlannedMount mount = placed.mount();
-            String file = PluginErrorGuide.fileOf(mount.plugin(), mount.expected());
+            String file = PluginErrorGuide.fileOf(mount.plugin(), placed.tried());
             failures.add(new Failure(placed.cell().state().detail(), Optional.of(file)));
         }
         for (ReloadEvent.DownMount down : run.otherMounts().down()) {

@@ -4,6 +4,7 @@ import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginProgram;
+import dev.reseat.vault.plugins.ReleaseFolder;
 import dev.reseat.vault.traits.Product;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,11 @@ public final class PluginErrorGuide {
     private static final String FILE = "(?:\\S+|(?:[A-Z]:)?[^:\\n]{1,1024}+:)";
 
     private static final Pattern SHELL_WORD = Pattern.compile("[\\p{L}\\p{N}_./+=@,-]+");
+
+    /// Finds the build that a server has looked for. A mount that restarts by itself asks for the one that it ran.
+    private static final Pattern UNREGISTERED =
+            Pattern.compile("not found in the catalog: ([\\w.-]+), version=([\\w.+-]*\\w)");
+
     private static final Pattern UID = Pattern.compile("my uid (\\d+)");
 
     /// Tells how to change a program in Kubernetes.
@@ -45,6 +51,7 @@ public final class PluginErrorGuide {
     }
 
     /// @param text a regular expression, in which `<file>` stands for a path
+    /// @param cause `{build}` stands for what the server tried to start
     /// @param cure `{path}` stands for the path of the plugin's program, `{cli}` for the server's own program, `{uid}` for its user, `{pods}` for
     ///     how to change a file in Kubernetes, `{again}` for repeating the request
     /// @param after the requests for which it holds
@@ -96,6 +103,8 @@ public final class PluginErrorGuide {
             this.verb = verb;
         }
     }
+
+    private static final String COPY = "Copy it there, so that {path} exists.{pods}";
 
     private static final String PROCESS_ENDED =
             "error reading from server|(dial|read|write) unix [^:\\n]{0,256}plugin|(connection|plugin) is shut ?down"
@@ -206,13 +215,13 @@ public final class PluginErrorGuide {
                     new Known(
                                     "(checksum: open|lstat) <file> no such file",
                                     "That node didn’t find the program or its folder.",
-                                    "Copy it there, so that {path} exists.{pods}")
+                                    COPY)
                             .is(Fault.LACKS_PROGRAM),
                     // open(2), in a report of Vault Enterprise
                     new Known(
                                     "cannot reload plugin on \"[^\"]*\": open <file> no such file",
                                     "That node lacks the program, or a file that it needs.",
-                                    "Copy it there, so that {path} exists.{pods}")
+                                    COPY)
                             .is(Fault.PLUGINS_OWN),
                     // errno(3)
                     new Known(
@@ -309,8 +318,8 @@ public final class PluginErrorGuide {
                     new Known(
                             "plugin not found in the catalog|failed to find \\w+ plugin|no plugin found"
                                     + "|unknown backend type",
-                            "The version that the mount is set to isn’t registered.",
-                            "Register it ({cli} plugin register), or set the mount to a version that the catalog has."),
+                            "{build} isn’t registered.",
+                            "Register it ({cli} plugin register), or reload the mount with a version that the catalog has."),
                     // hashicorp/vault#23159; seen on OpenBao 2.6.2
                     new Known(
                                     "cannot write to storage during setup",
@@ -469,15 +478,28 @@ public final class PluginErrorGuide {
                 program(words).map(PluginErrorGuide::forShell).or(() -> file).orElse("the program");
         Matcher uid = UID.matcher(words);
         String user = uid.find() ? uid.group(1) : "USER";
+        Matcher asked = UNREGISTERED.matcher(words);
+        String build =
+                asked.find()
+                        ? "The server tried to start %s %s, which"
+                                .formatted(asked.group(1), asked.group(2))
+                        : "The version that the server tried to start";
+        Optional<ReleaseFolder> folder = program(words).or(() -> file).flatMap(ReleaseFolder::in);
         return known(words, request)
                 .map(k ->
                         new Advice(
-                                k.cause(),
-                                k.cure()
+                                k.cause().replace("{build}", build),
+                                cure(k, folder)
                                         .replace("{pods}", inPod ? " " + IN_PODS : "")
                                         .replace("{again}", request.verb)
                                         .replace("{uid}", user)
                                         .replace("{path}", path)
                                         .replace("{cli}", product.program())));
+    }
+
+    /// The program of a signed release is of no use without its folder.
+    private static String cure(Known known, Optional<ReleaseFolder> folder) {
+        boolean copies = known.cure().equals(COPY) || known.fault() == Fault.OTHER_SUM;
+        return folder.filter(_ -> copies).map(f -> f.cure() + "{pods}").orElse(known.cure());
     }
 }

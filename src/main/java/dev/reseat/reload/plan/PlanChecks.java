@@ -62,6 +62,7 @@ final class PlanChecks {
                 new NodeChecks(snapshot, plan, found).stepDown();
                 StandbyFiles.ofPlainStandbys(snapshot, found)
                         .ifPresent(files -> files.forStepDown(plan));
+                new StandbyFiles(snapshot, found).forSignedReleases(plan);
                 new StandbyFiles(snapshot, found).forConnections(plan);
             }
             case ReloadTarget.CatalogEntry entry -> {

@@ -11,6 +11,7 @@ import dev.reseat.vault.plugins.EntrySource;
 import dev.reseat.vault.plugins.LaunchSettings;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginProgram;
+import dev.reseat.vault.plugins.ReleaseFolder;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
@@ -153,16 +154,18 @@ public final class RehearsalLimits {
                         why(
                                 row.build(),
                                 catalog.source(row).orElse(EntrySource.API),
-                                catalog.launch(row).map(LaunchSettings::image).orElse(""))
+                                catalog.launch(row).map(LaunchSettings::image).orElse(""),
+                                ReleaseFolder.of(row, catalog))
                                 .stream())
                 .findFirst();
     }
 
     public static Optional<String> why(PluginBuild build, PluginProgram program) {
-        return why(build, program.source(), program.image());
+        return why(build, program.source(), program.image(), ReleaseFolder.in(program.command()));
     }
 
-    private static Optional<String> why(PluginBuild build, EntrySource source, String image) {
+    private static Optional<String> why(
+            PluginBuild build, EntrySource source, String image, Optional<ReleaseFolder> folder) {
         if (!image.isEmpty()) {
             return Optional.of(
                     build.label() + " runs in a container, which a rehearsal can’t start");
@@ -171,6 +174,11 @@ public final class RehearsalLimits {
             return Optional.of(
                     build.label()
                             + " is downloaded from an image, and the server lets no other entry use that file");
+        }
+        if (folder.isPresent()) {
+            return Optional.of(
+                    build.label()
+                            + " is a signed release in a folder, which the server registers under no other name");
         }
         return build.withoutSum()
                 ? Optional.of(

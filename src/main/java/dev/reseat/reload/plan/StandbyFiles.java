@@ -17,6 +17,7 @@ import dev.reseat.vault.plugins.EntrySource;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.plugins.ReleaseFolder;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
@@ -111,13 +112,18 @@ final class StandbyFiles {
     /// Adds one check for each program that the plan starts anew.
     void forNewPrograms(ReloadPlan plan) {
         for (Plugin p : newPrograms(plan)) {
+            String stake =
+                    folder(p).isPresent()
+                            ? ". " + ReleaseFolder.STAKE
+                            : ", or the mounts go down when the active node changes.";
             String text =
-                    "%s %s %s too (%s), or the mounts go down when the active node changes. Reseat can’t check that."
+                    "%s %s %s too (%s)%s Reseat can’t check that."
                             .formatted(
                                     Plurals.some(named()),
                                     named().size() == 1 ? "needs" : "need",
                                     p.fullName(),
-                                    described(p));
+                                    described(p),
+                                    stake);
             found.add(
                     new Check(
                             Check.Level.NOTE,
@@ -153,6 +159,9 @@ final class StandbyFiles {
                                     one ? "it returns, it needs" : "they return, they need",
                                     p.fullName(),
                                     described(p));
+            if (folder(p).isPresent()) {
+                text += " " + ReleaseFolder.STAKE;
+            }
             if (plan.choice().nodeByNode()) {
                 // A node starts its plugins before it catches up, and a local reload leaves nothing
                 // to catch up on.
@@ -201,7 +210,19 @@ final class StandbyFiles {
                         command));
     }
 
+    private Optional<ReleaseFolder> folder(Plugin row) {
+        return snapshot.catalog().known().flatMap(catalog -> ReleaseFolder.of(row, catalog));
+    }
+
     private String described(Plugin row) {
+        ReleaseFolder folder = folder(row).orElse(null);
+        if (folder != null) {
+            return "the whole folder "
+                    + folder.path()
+                    + (folder.downloaded()
+                            ? ", which the server has downloaded"
+                            : " of its signed release");
+        }
         String file = file(row);
         String where = fromImage(row) ? "from its image, " : file.equals("FILE") ? "" : file + ", ";
         return where
@@ -229,6 +250,7 @@ final class StandbyFiles {
                     .filter(p -> p.type() == PluginType.DATABASE && !p.builtin())
                     .forEach(programs::add);
         }
+        programs.removeIf(p -> folder(p).isPresent());
         Set<String> gone = new LinkedHashSet<>();
         for (Mount m : snapshot.mounts()) {
             if (NextStart.of(m, snapshot.catalog()) instanceof NextStart.NoRow) {
@@ -255,6 +277,33 @@ final class StandbyFiles {
                                     + ".",
                             commands(plan, programs)));
         }
+    }
+
+    /// Warns of the signed releases that the next active node verifies, also those that no mount uses.
+    void forSignedReleases(ReloadPlan plan) {
+        Set<Plugin> signed = new LinkedHashSet<>();
+        snapshot.catalog().known().stream()
+                .flatMap(c -> c.plugins().stream())
+                .filter(p -> folder(p).isPresent())
+                .forEach(signed::add);
+        if (signed.isEmpty()) {
+            return;
+        }
+        List<String> names =
+                signed.stream()
+                        .map(p -> "%s (%s)".formatted(p.fullName(), folder(p).orElseThrow().path()))
+                        .toList();
+        String text =
+                "The next active node needs the whole folder of each signed release. %s Check first: %s."
+                        .formatted(ReleaseFolder.STAKE, Plurals.some(names));
+        found.warn(
+                RiskKind.CLUSTER_STOPS,
+                new Check(
+                        Check.Level.WARNING,
+                        Code.SUCCESSOR_NEEDS_FILES,
+                        standbys,
+                        text,
+                        commands(plan, signed)));
     }
 
     /// Warns of the database connections that the next active node opens. No standby does that, whatever else it runs.
@@ -327,21 +376,22 @@ final class StandbyFiles {
         if (fromImage(row)) {
             return "";
         }
-        String file = file(row);
+        Optional<ReleaseFolder> folder = folder(row);
+        String file = folder.map(ReleaseFolder::file).orElseGet(() -> file(row));
         Optional<PodCommands> pods = PodCommands.of(plan);
         if (pods.isPresent()) {
             return pods.get()
                     .checksum(addresses(), "PLUGIN_DIRECTORY/" + file, row.build().sha256());
         }
-        String check =
-                row.build().withoutSum()
-                        ? ""
-                        : "echo \"%s  %s.new\" | sha256sum -c && "
-                                .formatted(row.build().sha256().replaceAll("\\W", ""), file);
         String hosts =
-                nodes.stream()
-                        .map(n -> "SSH_HOST_OF_" + n.replaceAll("[^\\w.-]+", "_"))
-                        .collect(Collectors.joining(" "));
+                nodes.isEmpty()
+                        ? "SSH_HOSTS_OF_THE_STANDBYS"
+                        : nodes.stream()
+                                .map(n -> "SSH_HOST_OF_" + n.replaceAll("[^\\w.-]+", "_"))
+                                .collect(Collectors.joining(" "));
+        if (folder.isPresent()) {
+            return copyFolder(folder.get(), row, hosts);
+        }
         return """
         cd PLUGIN_DIRECTORY
         for host in %1$s; do
@@ -349,6 +399,30 @@ final class StandbyFiles {
           ssh "$host" 'cd PLUGIN_DIRECTORY && %3$smv %2$s.new %2$s'
         done\
         """
-                .formatted(nodes.isEmpty() ? "SSH_HOSTS_OF_THE_STANDBYS" : hosts, file, check);
+                .formatted(
+                        hosts, file, checksum(row, file + ".new").map(c -> c + " && ").orElse(""));
+    }
+
+    /// Unpacks over a folder that exists, so that it also completes one which has only the program.
+    private static String copyFolder(ReleaseFolder folder, Plugin row, String hosts) {
+        return """
+        cd PLUGIN_DIRECTORY
+        for host in %s; do
+          tar -cf - %s | ssh "$host" 'cd PLUGIN_DIRECTORY && tar -xpf -%s'
+        done\
+        """
+                .formatted(
+                        hosts,
+                        folder.path(),
+                        checksum(row, folder.file()).map(c -> " && " + c).orElse(""));
+    }
+
+    private static Optional<String> checksum(Plugin row, String file) {
+        if (row.build().withoutSum()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "echo \"%s  %s\" | sha256sum -c"
+                        .formatted(row.build().sha256().replaceAll("\\W", ""), file));
     }
 }

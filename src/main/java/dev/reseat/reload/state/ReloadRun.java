@@ -144,7 +144,19 @@ public final class ReloadRun {
     }
 
     /// A cell with its mount and node.
-    public record Placed(CellRef place, PlannedMount mount, PlannedNode node, Cell cell) {}
+    public record Placed(CellRef place, PlannedMount mount, PlannedNode node, Cell cell) {
+
+        /// Returns the build that its error is about. A mount that restarts by itself tries the one that it shows.
+        public Optional<PluginBuild> tried() {
+            PluginBuild seen = cell.seen();
+            boolean restarted =
+                    cell.state() instanceof CellState.Down
+                            && seen != null
+                            && !seen.builtin()
+                            && !seen.withoutSum();
+            return restarted ? Optional.ofNullable(seen) : mount.expected();
+        }
+    }
 
     /// All cells, mount by mount.
     public Stream<Placed> placedCells() {

@@ -3,6 +3,7 @@ package dev.reseat.vault.reasons;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.NextStart;
@@ -52,8 +53,16 @@ record Conclusion(Evidence e) {
     }
 
     private Optional<String> file() {
+        Mount mount = e.assessed().mount();
+        PluginBuild ran = mount.running();
+        Optional<Catalog> catalog = e.snapshot().catalog().known();
+        // A mount that restarts by itself tries the build that it ran, whatever it is set to.
+        if (ran != null && !ran.builtin() && !ran.withoutSum()) {
+            return catalog.flatMap(c ->
+                    c.row(mount.path().type(), mount.plugin(), ran.version()).flatMap(c::file));
+        }
         return e.assessed().next() instanceof NextStart.Row row
-                ? e.snapshot().catalog().known().flatMap(c -> c.file(row.plugin()))
+                ? catalog.flatMap(c -> c.file(row.plugin()))
                 : Optional.empty();
     }
 

@@ -4,6 +4,7 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.RunFailures;
 import dev.reseat.reload.state.ConnectionResults;
+import dev.reseat.reload.state.FirstError;
 import dev.reseat.reload.state.NodeLogs;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.ui.kit.card.Card;
@@ -34,9 +35,16 @@ final class RunQuotes {
                         .toList();
         messages = Stream.concat(trouble.messages().stream(), others.stream()).distinct().toList();
         cause =
-                Stream.concat(trouble.causes().stream(), others.stream())
-                        .findFirst()
+                firstError(trouble.causes())
+                        .or(() ->
+                                Stream.concat(trouble.causes().stream(), others.stream())
+                                        .findFirst())
                         .or(trouble::loggedCause);
+    }
+
+    /// Finds the cause that quotes the first failure. The others may only be its consequences.
+    private Optional<String> firstError(List<String> causes) {
+        return FirstError.of(run).flatMap(first -> causes.stream().filter(first::isIn).findFirst());
     }
 
     private static Stream<String> rehearsed(RunView view) {
