@@ -65,7 +65,7 @@ final class ChangeWorkflow {
         this.where = where;
         this.options = options;
         this.session = session;
-        this.now = call.read(session);
+        this.now = call.announce(session, session.readForPlan());
     }
 
     /// Signs in and reads the cluster.
@@ -86,6 +86,15 @@ final class ChangeWorkflow {
     Assessment probeAll() {
         now = session.probeAll();
         return now;
+    }
+
+    /// Reads again after a failover, once the cluster lists all its nodes. Blocks.
+    void awaitNodes() throws CommandFailure {
+        Optional<Refusal> moved = session.awaitNodes(out::note);
+        if (moved.isPresent()) {
+            throw new CommandFailure(moved.get(), "");
+        }
+        now = session.newest();
     }
 
     /// Names what will need attention even if the change goes well.
@@ -145,7 +154,14 @@ final class ChangeWorkflow {
                     CommandFailure.Code.STILL_RUNNING,
                     "Another Reseat is still carrying this run out. Wait for its verdict.");
         }
-        return CheckedRun.of(session, run, false);
+        if (!run.plan().mounts().isEmpty()
+                && (run.plan().choice().nodeByNode()
+                        || now.snapshot().traits().standbysCanCrash())) {
+            awaitNodes();
+        }
+        CheckedRun checked = CheckedRun.of(session, run, false);
+        now = checked.now();
+        return checked;
     }
 
     private String adviceToReach(Namespace namespace) {
@@ -204,7 +220,7 @@ final class ChangeWorkflow {
             plan = rehearse(plan, name);
         } else if (!options.yes) {
             // The question may have been open for minutes.
-            session.read();
+            session.readForPlan();
         }
         Approval approval = options.of(plan, name);
         RunProgress progress = new RunProgress(out);

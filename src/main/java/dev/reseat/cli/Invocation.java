@@ -245,9 +245,13 @@ final class Invocation implements AutoCloseable {
         return connection;
     }
 
-    /// Reads the cluster, and names the nodes that may not get the token. Blocks.
+    /// Reads the cluster, and announces it. Blocks.
     Assessment read(Session session) {
-        Assessment now = session.read();
+        return announce(session, session.read());
+    }
+
+    /// Names the cluster that was read, and the nodes that may not get the token.
+    Assessment announce(Session session, Assessment now) {
         Connection on = session.connection();
         List<String> unaccepted =
                 on.cluster().unaccepted().stream().map(NodeAddress::value).sorted().toList();

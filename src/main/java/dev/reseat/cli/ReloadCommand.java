@@ -325,6 +325,9 @@ final class ReloadCommand extends Subcommand {
     private int reload(
             ChangeWorkflow change, ReloadTarget target, Optional<Scope> wanted, Pace speed)
             throws CommandFailure {
+        if (Scope.mayGoNodeByNode(change.now(), target, version, wanted, nodes.size())) {
+            change.awaitNodes();
+        }
         NameLookup names = new NameLookup(change.now());
         ClusterSnapshot snapshot = change.now().snapshot();
         List<NodeAddress> named = names.nodes(nodes);

@@ -315,6 +315,11 @@ public final class HttpCluster implements Cluster {
     }
 
     @Override
+    public Part<ServerTime> readLead(NodeAddress node) {
+        return part(() -> NodeUptime.lead(connection.client(), node));
+    }
+
+    @Override
     public List<RawJson> rawJson(RawJsonTopic topic) {
         MountTableNode at = connection.mountTables(traits(), nodes);
         return new RawJsonReader(connection.client(), connection.at(), at::node, namespace(), clock)

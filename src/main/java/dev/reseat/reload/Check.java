@@ -73,6 +73,8 @@ public record Check(
         NODES_UNREAD,
         NODES_PARTLY_READ,
         UNLISTED_MEMBERS,
+        /// The active node has just taken over, and its list may lack standbys that run.
+        NODES_UNSETTLED,
         NODE_SILENT,
         /// A node can't be reloaded by itself.
         NODE_NOT_ALONE,

@@ -366,6 +366,11 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     /// Records the check only for an interrupted run, because the journal of others is closed. Those get only
     /// their late reports, which the server forgets.
     @Override
+    public void pause(Duration time) {
+        clock.pause(time);
+    }
+
+    @Override
     public List<ReloadEvent> checkAgain(Connection on, ReloadRun run) {
         List<ReloadEvent> check =
                 CheckAgain.of(run, failuresFor(run), on.cluster(), clock, threads);

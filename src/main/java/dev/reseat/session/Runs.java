@@ -12,6 +12,7 @@ import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.address.Site;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -47,6 +48,9 @@ public interface Runs {
 
     /// Adds to recent runs the reports of Vault Enterprise that came after their verdicts.
     void readLateReports(Connection on, Site cluster);
+
+    /// Waits by the clock of the runs.
+    void pause(Duration time);
 
     /// Checks an ended run again.
     ///

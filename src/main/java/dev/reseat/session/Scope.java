@@ -42,6 +42,27 @@ public enum Scope {
         return GLOBAL.offeredBy(now.snapshot().traits()) ? GLOBAL : THIS_NODE;
     }
 
+    /// Returns true if a reload may go node by node, so that its scope and nodes depend on a whole list of nodes. See
+    /// [Session#awaitNodes].
+    ///
+    /// @param wanted empty for the usual scope
+    /// @param named the number of nodes that the user has named
+    public static boolean mayGoNodeByNode(
+            Assessment now,
+            ReloadTarget target,
+            @Nullable String version,
+            Optional<Scope> wanted,
+            int named) {
+        if (named > 0) {
+            return named > 1;
+        }
+        if (wanted.isPresent()) {
+            return wanted.get() == NODE_BY_NODE;
+        }
+        return now.snapshot().traits().standbysCanCrash()
+                && (version != null || hasExternal(target, now));
+    }
+
     private static boolean hasExternal(ReloadTarget target, Assessment now) {
         Stream<Assessment.Assessed> mounts =
                 switch (target) {

@@ -31,11 +31,14 @@ import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.TestRead;
+import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.wave.Wave;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -43,6 +46,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
@@ -59,6 +63,7 @@ public final class Session {
     private final Shared shared;
     private final NameConfirmation nameConfirmation;
     private final StandingFailures failures;
+    private final NodeListTrust nodeList;
     private volatile @Nullable Assessment newest;
 
     /// The answers so far, by run and nodes of its repair. They tell when a missing file has been copied.
@@ -94,6 +99,7 @@ public final class Session {
         this.nameConfirmation = new NameConfirmation(shared.clock());
         this.failures =
                 new StandingFailures(connection, shared.runs(), shared.clock(), shared.opened());
+        this.nodeList = new NodeListTrust(connection.cluster(), shared.clock());
         shared.runs().connected(connection);
     }
 
@@ -129,6 +135,28 @@ public final class Session {
 
     /// Reads the whole cluster, and what the history knows about its mounts. Blocks.
     public Assessment read() {
+        return read(_ -> {});
+    }
+
+    /// Reads like [#read()], for a caller that plans next. What [#awaitNodes] needs is asked meanwhile, and costs no round trip.
+    public Assessment readForPlan() {
+        CompletableFuture<Optional<ClusterSnapshot>> listed = new CompletableFuture<>();
+        try (Wave wave = new Wave()) {
+            wave.run(() -> listed.join().ifPresent(nodeList::learn));
+            try {
+                return read(part -> {
+                    if (part.nodes().known().isPresent()
+                            && !(part.raft() instanceof Part.Awaited<?>)) {
+                        listed.complete(Optional.of(part));
+                    }
+                });
+            } finally {
+                listed.complete(Optional.empty());
+            }
+        }
+    }
+
+    private Assessment read(Consumer<ClusterSnapshot> partly) {
         Cluster cluster = connection.cluster();
         AtomicReference<ClusterSnapshot> last =
                 new AtomicReference<>(
@@ -137,7 +165,7 @@ public final class Session {
                                 cluster.name(),
                                 cluster.namespace(),
                                 shared.clock().instant()));
-        cluster.read(last::set);
+        cluster.read(partly.andThen(last::set));
         shared.runs().readLateReports(connection, connection.site(last.get()));
         failures.update(last.get());
         Assessment now = Assessment.of(last.get()).with(failures.known());
@@ -171,7 +199,8 @@ public final class Session {
         newest = now;
     }
 
-    private Assessment newest() {
+    /// Returns the newest snapshot. Reads one if there is none.
+    public Assessment newest() {
         Assessment now = newest;
         return now == null ? read() : now;
     }
@@ -203,8 +232,68 @@ public final class Session {
                 .toList();
     }
 
-    /// Plans with what the nodes answer now about the programs that they would start. Blocks.
+    /// Makes sure that the newest snapshot lists every node that runs, before a caller chooses nodes from it. After a failover,
+    /// that takes a wait and another reading. Blocks.
+    ///
+    /// @param waiting receives sentences for the user before a wait
+    /// @return empty unless the lead has moved meanwhile
+    public Optional<Refusal> awaitNodes(Consumer<String> waiting) {
+        Optional<String> active = newest().snapshot().active().map(Node::name);
+        if (!awaitLead(waiting)) {
+            return Optional.empty();
+        }
+        ClusterSnapshot now = readForPlan().snapshot();
+        if (now.active().map(Node::name).equals(active) && nodeList.doubt(now).isEmpty()) {
+            return Optional.empty();
+        }
+        return refusal(
+                Refusal.Code.STOPPED,
+                "Nothing was sent, because the active node has changed again. Try again once it stays.");
+    }
+
+    /// Waits like [#awaitNodes], for a caller that refreshes by itself. Blocks.
+    ///
+    /// @return true if the nodes have to be read again
+    public boolean awaitLead(Consumer<String> waiting) {
+        ClusterSnapshot now = newest().snapshot();
+        nodeList.learn(now);
+        Optional<String> doubt = nodeList.doubt(now);
+        if (doubt.isPresent()) {
+            waiting.accept(doubt.get());
+            shared.runs().pause(nodeList.remaining(now));
+        }
+        return doubt.isPresent();
+    }
+
+    /// Returns a draft that can't be sent, if its snapshot is one that [#awaitLead] waits to replace. Asks nobody.
+    public ReloadPlan untilNodesSettle(ReloadPlan draft, Assessment now) {
+        return nodeList.doubt(now.snapshot()).map(why -> unsettled(draft, why)).orElse(draft);
+    }
+
+    /// The other checks are dropped, because they may call a node stopped that runs.
+    private static ReloadPlan unsettled(ReloadPlan plan, String why) {
+        return plan.with(
+                plan.origin(),
+                List.of(new Check(Check.Level.STOP, Check.Code.NODES_UNSETTLED, why)));
+    }
+
+    private boolean takesAllNodes(ReloadChoice choice) {
+        return choice.nodeByNode()
+                && choice.nodes()
+                        .containsAll(Scope.NODE_BY_NODE.nodes(List.of(), newest().snapshot()));
+    }
+
+    /// Plans with what the nodes answer now about the programs that they would start. A choice of all nodes waits as in
+    /// [#awaitNodes]. Blocks.
     public ReloadPlan plan(ReloadChoice choice) {
+        if (takesAllNodes(choice)) {
+            Optional<Refusal> moved = awaitNodes(_ -> {});
+            if (moved.isPresent() || !takesAllNodes(choice)) {
+                String joined =
+                        "The cluster lists more nodes now, which this plan would leave out. Plan again.";
+                return unsettled(draft(newest(), choice), moved.map(Refusal::why).orElse(joined));
+            }
+        }
         Assessment now = newest();
         // Another Reseat process may have recorded a failure since the snapshot.
         failures.update(now.snapshot());

@@ -156,6 +156,11 @@ public interface Cluster extends AutoCloseable {
     /// tells neither.
     Optional<Duration> readUptime(NodeAddress node);
 
+    /// Reads when a node became active, by its own clock. The age is the least that it proves. Needs no token.
+    ///
+    /// Fails with [VaultFailure.NotOffered] on a server without high availability, which has no other node.
+    Part<ServerTime> readLead(NodeAddress node);
+
     /// Reads the server's own JSON about one item:
     ///
     /// - a mount from the node whose mount table counts (`sys/mounts/:path`)

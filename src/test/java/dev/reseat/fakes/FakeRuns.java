@@ -25,6 +25,7 @@ import dev.reseat.vault.address.Site;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.PluginBuild;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,6 +76,9 @@ public final class FakeRuns implements Runs {
 
     @Override
     public void leave(RunId run) {}
+
+    @Override
+    public void pause(Duration time) {}
 
     @Override
     public StartResult start(

@@ -82,6 +82,7 @@ public final class LivingCluster extends PartialCluster {
     private boolean tokenEnded;
     private boolean listsEachNode;
     private boolean reporting;
+    private boolean datesNodes;
     private List<Report> reports = List.of();
     private int silentProbes;
 
@@ -129,6 +130,12 @@ public final class LivingCluster extends PartialCluster {
     /// Adds what each node runs to the snapshots.
     public synchronized LivingCluster listingEachNode() {
         listsEachNode = true;
+        return this;
+    }
+
+    /// Gives each list of nodes in a snapshot the time of the clock.
+    public synchronized LivingCluster datingNodes() {
+        datesNodes = true;
         return this;
     }
 
@@ -214,6 +221,9 @@ public final class LivingCluster extends PartialCluster {
                         .toList();
         ClusterSnapshot read =
                 Example.snapshot(traits, mounts, Plans.ROWS).withNodes(Example.known(nodes()));
+        if (datesNodes) {
+            read = read.withNodes(new Part.Known<>(nodes(), clock.now()));
+        }
         if (reporting) {
             read = read.withReplication(Example.known(new Replication(List.of(), List.of())));
         }

@@ -52,6 +52,8 @@ abstract class PartialCluster implements Cluster {
     private final Set<NodeAddress> unidentified = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean outdated = new AtomicBoolean();
     private volatile boolean agent;
+    private volatile Supplier<Part<ServerTime>> lead =
+            () -> Example.known(ServerTime.of(Instant.EPOCH, Example.START));
     private String name = "";
     private volatile boolean logs;
     private final Map<NodeAddress, LogStream.Listener> streams = new ConcurrentHashMap<>();
@@ -270,6 +272,16 @@ abstract class PartialCluster implements Cluster {
     @Override
     public void forgetNode(NodeAddress node) {
         throw unexpected();
+    }
+
+    /// Sets how the active node answers about its lead. By default, it has always led.
+    public void leads(Supplier<Part<ServerTime>> script) {
+        lead = script;
+    }
+
+    @Override
+    public Part<ServerTime> readLead(NodeAddress node) {
+        return lead.get();
     }
 
     @Override

@@ -87,7 +87,7 @@ final class ClusterRoutes {
         body.put("leader_cluster_address", leading.map(ClusterRoutes::clusterAddress).orElse(""));
         call.behaviour().describe("leader", body);
         if (call.node().isActive()) {
-            body.put("active_time", call.cluster().begun().toString());
+            body.put("active_time", call.cluster().leadership().since().toString());
         } else {
             call.behaviour().describe("follower", body);
         }

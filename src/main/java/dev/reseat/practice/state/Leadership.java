@@ -1,6 +1,7 @@
 package dev.reseat.practice.state;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -23,6 +24,7 @@ public final class Leadership {
 
     private final AtomicReference<Moment> armed = new AtomicReference<>(Moment.NEVER);
     private volatile int leader;
+    private volatile Instant since = Instant.now().minus(Duration.ofHours(1));
     private volatile long elected = System.nanoTime() - ELECTION.plus(UNHEARD).toNanos();
 
     /// Index of the active node. Empty while there is none.
@@ -47,5 +49,11 @@ public final class Leadership {
     void passTo(int next, Duration election) {
         elected = System.nanoTime() + election.toNanos();
         leader = next;
+        since = Instant.now().plus(election);
+    }
+
+    /// Returns when the active node took over. A new cluster has had its leader for an hour.
+    public Instant since() {
+        return since;
     }
 }

@@ -68,6 +68,7 @@ public final class ReloadFeature {
         this.panel = new Lazy<>(() -> panel(window));
         this.results = new Lazy<>(() -> new ResultsView(reload, history, zone, panelInSight));
         reload.nextSteps().readingProperty().bind(window.readingProperty());
+        reload.nodeList().thenRead(window::readAgain);
         recall(window);
         window.details().whenTestReadChanges(reload::plan);
         reload.stateProperty().addListener((_, before, now) -> follow(window, before, now));

@@ -39,6 +39,7 @@ record PlanInput(
     /// @param number increases with each request
     /// @param wholePlugin the plugin whose mounts are exactly the selected ones
     /// @param alarming as in [Session#alarming]
+    /// @param needsAllNodes true if it may go node by node
     /// @param along the move that also has the mounts which the plan would leave down
     record Planned(
             long number,
@@ -46,6 +47,7 @@ record PlanInput(
             Optional<VersionOptions> versions,
             ReloadPlan plan,
             boolean alarming,
+            boolean needsAllNodes,
             Optional<ReloadChoice> along) {}
 
     /// @param recommended true if this is the recommended step, unaltered
@@ -70,13 +72,18 @@ record PlanInput(
                                 to.byBatch(),
                                 to.pinning(),
                                 earlier);
-        ReloadPlan plan = session.draft(now, choice);
+        boolean needsAllNodes =
+                change.isEmpty()
+                        && Scope.mayGoNodeByNode(now, target, to.version(), scope, nodes.size());
+        ReloadPlan draft = session.draft(now, choice);
+        ReloadPlan plan = needsAllNodes ? session.untilNodesSettle(draft, now) : draft;
         return new Planned(
                 number,
                 whole,
                 versions,
                 plan,
                 session.alarming(plan, recommended),
+                needsAllNodes,
                 StrandedMounts.along(now, plan));
     }
 }

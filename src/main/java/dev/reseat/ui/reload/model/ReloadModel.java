@@ -59,6 +59,7 @@ public final class ReloadModel {
     private final CheckAgainModel checkAgain;
     private final NextStepsModel nextSteps;
     private final RehearsalModel rehearsal;
+    private final NodeListWait nodeList;
     private final LatestOnlyWorker<Supplier<PlanInput.Planned>> latest;
     private final FxValue<Optional<PlanInput.Planned>> planned;
     private final PlanOptions options = new PlanOptions(this::plan);
@@ -98,6 +99,7 @@ public final class ReloadModel {
         this.checkAgain = new CheckAgainModel(session, threads);
         this.nextSteps = new NextStepsModel(session, threads);
         this.rehearsal = new RehearsalModel(session, threads, this::plan);
+        this.nodeList = new NodeListWait(threads, this::plan);
         this.planned = new FxValue<>(Optional.empty(), threads.fx());
 
         this.latest =
@@ -186,6 +188,9 @@ public final class ReloadModel {
             }
         }
         rehearsal.ask(plan);
+        if (newest.needsAllNodes()) {
+            session.get().ifPresent(on -> nodeList.begin(on, plan));
+        }
     }
 
     public void clear() {
@@ -558,6 +563,10 @@ public final class ReloadModel {
 
     public NodeNames names() {
         return snapshots.names();
+    }
+
+    public NodeListWait nodeList() {
+        return nodeList;
     }
 
     public RehearsalModel rehearsal() {

@@ -1,0 +1,113 @@
+package dev.reseat.session;
+
+import dev.reseat.vault.Cluster;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.ServerTime;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Node;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Decides whether a list of nodes may be taken as whole. For some seconds after a failover, the new active node lists only some of
+/// its standbys, and the others look stopped. So a list that raft doesn't confirm counts only once that node has led for a while.
+/// Thread-safe.
+final class NodeListTrust {
+
+    /// Three heartbeats. OpenBao 2.7.2 has taken up to 4.4 s.
+    static final Duration SETTLED = Duration.ofSeconds(15);
+
+    private final Cluster cluster;
+    private final InstantSource clock;
+    private volatile @Nullable Lead lead;
+
+    /// The lead of one node.
+    ///
+    /// @param stamp its beginning by that node's clock; null if the node doesn't tell
+    /// @param trustedFrom by this computer's clock
+    /// @param list when the list was read for which the node was asked
+    private record Lead(String node, @Nullable Instant stamp, Instant trustedFrom, Instant list) {}
+
+    NodeListTrust(Cluster cluster, InstantSource clock) {
+        this.cluster = cluster;
+        this.clock = clock;
+    }
+
+    /// Finds the active node, if nodes can take turns here and its list may lack one.
+    private static Optional<Node> unconfirmed(ClusterSnapshot now) {
+        if (!now.traits().offersNodeByNode() || !(now.nodes() instanceof Part.Known<?>)) {
+            return Optional.empty();
+        }
+        if (now.raft().known().isPresent() && now.unlisted().isEmpty()) {
+            return Optional.empty();
+        }
+        return now.active().filter(n -> n.failure().isEmpty() && n.way() == Node.Way.OWN);
+    }
+
+    /// Asks the active node how long it has led, once for each list that needs it. Blocks.
+    synchronized void learn(ClusterSnapshot now) {
+        Node active = unconfirmed(now).orElse(null);
+        Lead before = lead;
+        if (active == null || (before != null && before.list().equals(listed(now)))) {
+            return;
+        }
+        Part<ServerTime> answer = cluster.readLead(active.asked());
+        Optional<ServerTime> told = answer.known();
+        Instant stamp = told.map(ServerTime::stamp).orElse(null);
+        // A node that doesn't tell may have taken over just now.
+        Instant from =
+                clock.instant()
+                        .minus(told.map(ServerTime::age).orElse(Duration.ZERO))
+                        .plus(SETTLED);
+        if (answer instanceof Part.Unreadable<ServerTime>(VaultFailure.NotOffered _)) {
+            from = Instant.MIN;
+        }
+        boolean same =
+                before != null
+                        && before.node().equals(active.name())
+                        && (stamp == null || stamp.equals(before.stamp()));
+        if (before != null && same && before.trustedFrom().isBefore(from)) {
+            from = before.trustedFrom();
+        }
+        lead = new Lead(active.name(), stamp, from, listed(now));
+    }
+
+    private static Instant listed(ClusterSnapshot now) {
+        return now.nodes().whenRead().orElseThrow();
+    }
+
+    private Optional<Lead> tooYoung(ClusterSnapshot now) {
+        Lead known = lead;
+        if (known == null
+                || unconfirmed(now).filter(n -> n.name().equals(known.node())).isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(known).filter(l -> listed(now).isBefore(l.trustedFrom()));
+    }
+
+    /// Says why a list isn't trusted, as sentences. Empty if it is, as far as [#learn] has found out. Asks nobody.
+    Optional<String> doubt(ClusterSnapshot now) {
+        return tooYoung(now)
+                .map(l ->
+                        "%s %s just become active, so its list may lack standbys that run. Reseat waits up to %d s, and reads the nodes again."
+                                .formatted(
+                                        l.node(),
+                                        l.stamp() == null ? "may have" : "has",
+                                        SETTLED.toSeconds()));
+    }
+
+    /// Returns the time until a new list would be trusted.
+    Duration remaining(ClusterSnapshot now) {
+        Duration left =
+                tooYoung(now)
+                        .map(l -> Duration.between(clock.instant(), l.trustedFrom()))
+                        .orElse(Duration.ZERO);
+        if (left.isNegative()) {
+            return Duration.ZERO;
+        }
+        return left.compareTo(SETTLED) > 0 ? SETTLED : left;
+    }
+}
