@@ -23,6 +23,7 @@ import dev.reseat.session.ExitCode;
 import dev.reseat.session.Health;
 import dev.reseat.session.HistoryCheck;
 import dev.reseat.session.Refusal;
+import dev.reseat.session.RefusedScope;
 import dev.reseat.session.RehearsedVersions;
 import dev.reseat.session.Session;
 import dev.reseat.session.StartResult;
@@ -75,6 +76,7 @@ final class ChangeWorkflow {
         Session session = call.connect(where, !options.dryRun);
         // Overrides the window's switch, which the user of a command doesn't see.
         session.connection().cluster().allowLogs(options.logs || call.practice().isPresent());
+        session.connection().cluster().readForPlans(true);
         return new ChangeWorkflow(call, where, options, session);
     }
 
@@ -431,6 +433,23 @@ final class ChangeWorkflow {
         return after;
     }
 
+    private void printNext(CheckedRun after, boolean done) {
+        Optional<ReloadChoice> globally = RefusedScope.globally(after.run(), after.now());
+        if (globally.isPresent()) {
+            out.say("");
+            out.say(RefusedScope.WHY);
+            new OtherPlan(call, options, false, after.now())
+                    .print(
+                            "RETRY",
+                            "Reload all nodes at once. If the plugin fails on the standbys, they can all crash",
+                            globally.get());
+        } else {
+            NextCommands.of(call, where, options, session, after)
+                    .asking(rehearse, askedPace)
+                    .print(done);
+        }
+    }
+
     private int end(Progress progress, List<ReloadEvent> events) {
         ReloadRun run = progress.run();
         boolean done = CheckedRun.done(run);
@@ -452,9 +471,7 @@ final class ChangeWorkflow {
             if (after.run().reportedErrors() > run.reportedErrors()) {
                 RunText.printMessages(after.run(), now.snapshot().catalog().known(), out);
             }
-            NextCommands.of(call, where, options, session, after)
-                    .asking(rehearse, askedPace)
-                    .print(done);
+            printNext(after, done);
         }
         boolean saved =
                 ReportSaver.deliver(call, new Journal.Stored(run.plan(), all), options.report);

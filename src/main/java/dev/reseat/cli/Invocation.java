@@ -213,6 +213,8 @@ final class Invocation implements AutoCloseable {
             tell(interrupted.join());
         }
         target = command -> where.repeatIn(command, connection);
+        // A command that plans turns this on again.
+        connection.cluster().readForPlans(false);
         connection
                 .cluster()
                 .accept(where.trusted.stream().map(NodeAddress::typed).collect(Collectors.toSet()));

@@ -51,12 +51,13 @@ record OtherPlan(Invocation call, ApprovalOptions approval, boolean rehearse, As
         return command;
     }
 
-    /// Names scope or nodes, unless the command would choose the same.
+    /// Names the nodes or the scope. A command that can go node by node needs neither.
     private void where(ReloadChoice choice, ShellCommand command) {
         Scope scope = Scope.of(choice);
         if (!choice.nodes().equals(scope.nodes(List.of(), now.snapshot()))) {
             choice.nodes().forEach(node -> command.option("--node", node));
-        } else if (scope != Scope.usual(now, choice.target(), choice.version(), List.of())) {
+        } else if (scope == Scope.GLOBAL
+                || scope != Scope.usual(now, choice.target(), choice.version(), List.of())) {
             command.option("--scope", EnumOptions.of(scope));
         }
     }

@@ -77,6 +77,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -95,6 +96,7 @@ public final class HttpCluster implements Cluster {
     private final RevivedMounts revived;
     private final ConnectionLeases leases;
     private final LogStreams logs;
+    private final AtomicBoolean forPlans;
     private volatile Caches caches;
 
     /// @param traits the traits known before sign-in
@@ -118,6 +120,7 @@ public final class HttpCluster implements Cluster {
         this.revived = new RevivedMounts(connection.client(), this.traits::get, clock);
         this.logs =
                 new LogStreams(connection.client(), connection.http(), LogStream.LONGEST, openLogs);
+        this.forPlans = new AtomicBoolean(true);
         this.leases = new ConnectionLeases(connection::close);
         this.caches = new Caches(clock);
     }
@@ -131,6 +134,7 @@ public final class HttpCluster implements Cluster {
         this.nodes = signedIn.nodes;
         this.revived = signedIn.revived;
         this.logs = signedIn.logs;
+        this.forPlans = signedIn.forPlans;
         this.leases = signedIn.leases;
         this.caches = new Caches(clock);
     }
@@ -198,7 +202,8 @@ public final class HttpCluster implements Cluster {
 
     private void read(Consumer<ClusterSnapshot> partly, boolean timed) {
         nodes.checkOwnCluster();
-        SnapshotReader reader = new SnapshotReader(connection, traits, clock, nodes, revived);
+        SnapshotReader reader =
+                new SnapshotReader(connection, traits, clock, nodes, revived, forPlans.get());
         Optional<Token> used = connection.client().token();
         ServerVersion assumed = traits().version();
         reader.read(partly, caches, timed);
@@ -208,6 +213,11 @@ public final class HttpCluster implements Cluster {
             nodes.checkOwnCluster();
             reader.read(partly, caches, timed);
         }
+    }
+
+    @Override
+    public void readForPlans(boolean wanted) {
+        forPlans.set(wanted);
     }
 
     @Override

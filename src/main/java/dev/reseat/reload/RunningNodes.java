@@ -11,6 +11,8 @@ import java.util.Optional;
 /// The nodes that a reload of the whole cluster has to reach, and the decision to take them one after the other. Pure.
 public record RunningNodes(ClusterSnapshot snapshot) {
     public static final String LIMITED_TOKEN = "standbys don’t answer a token with limited uses";
+    public static final String ONLY_GLOBAL =
+            "your token’s policy allows a reload only with scope=global";
 
     /// Lists the nodes that aren't known to be sealed or stopped, also those that Reseat can't reach.
     public List<Node> all() {
@@ -45,6 +47,9 @@ public record RunningNodes(ClusterSnapshot snapshot) {
         }
         if (snapshot.token().known().filter(t -> t.usesLeft() > 0).isPresent()) {
             return Optional.of(LIMITED_TOKEN);
+        }
+        if (snapshot.onlyGlobal()) {
+            return Optional.of(ONLY_GLOBAL);
         }
         return nodes.stream().flatMap(n -> obstacle(n, nodes).stream()).findFirst();
     }

@@ -60,6 +60,7 @@ public enum Scope {
             return wanted.get() == NODE_BY_NODE;
         }
         return now.snapshot().traits().standbysCanCrash()
+                && !now.snapshot().onlyGlobal()
                 && (version != null || hasExternal(target, now));
     }
 

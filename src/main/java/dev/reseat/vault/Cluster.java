@@ -81,6 +81,9 @@ public interface Cluster extends AutoCloseable {
         read(partly);
     }
 
+    /// Lets [#read] leave out what only a plan needs, in all namespaces. On at first.
+    default void readForPlans(boolean wanted) {}
+
     /// Clears data cached between full reads, such as the configuration of database connections. The next read requests all
     /// of it, and starts a tunnel again whose login has failed. Doesn't block.
     void clearCaches();

@@ -16,6 +16,7 @@ import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.Node;
@@ -129,6 +130,18 @@ class UsualScopeTest {
         assertFalse(
                 plan(two, Scope.THIS_NODE).says(Check.Code.CLUSTER_MAY_STOP),
                 "the active node doesn’t crash");
+    }
+
+    @Test
+    void aPolicyThatRequiresTheGlobalScopeMakesItTheDefaultAndStopsAnotherMove() {
+        ClusterSnapshot limited = BAO.withRights(BAO.rights().map(Capabilities::withOnlyGlobal));
+        assertEquals(Scope.GLOBAL, usual(limited, EXTERNAL));
+        ReloadPlan global = plan(limited, Scope.GLOBAL);
+        assertTrue(
+                global.says(Check.Code.CLUSTER_MAY_STOP)
+                        && global.says(Check.Code.NOT_NODE_BY_NODE));
+        ReloadChoice walk = plan(limited, Scope.NODE_BY_NODE).choice();
+        assertFalse(Plans.of(limited, Plans.moving(walk, Plans.OLD.version())).sendable());
     }
 
     @Test

@@ -19,7 +19,8 @@ public record Caches(
         MountProbes probes,
         ArgumentsTracker arguments,
         Map<Plugin, String> files,
-        Map<Plugin, EntrySource> sources) {
+        Map<Plugin, EntrySource> sources,
+        ScopeRule scope) {
     public Caches(InstantSource clock) {
         this(clock, new MountProbes(clock), new ArgumentsTracker(), new ConcurrentHashMap<>());
     }
@@ -35,7 +36,8 @@ public record Caches(
                 probes,
                 arguments,
                 new ConcurrentHashMap<>(),
-                sources);
+                sources,
+                new ScopeRule());
     }
 
     /// Returns caches with which everything is read again.

@@ -41,12 +41,15 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads all parts of a snapshot in parallel. Corrects the traits if the server behaves differently than its version
 /// suggests.
+///
+/// @param forPlans false to leave out what only a plan needs
 public record SnapshotReader(
         HttpConnection connection,
         AtomicReference<ServerTraits> sharedTraits,
         InstantSource clock,
         NodesReader nodes,
-        RevivedMounts revived) {
+        RevivedMounts revived,
+        boolean forPlans) {
     /// Maximum number of programs to ask about in one refresh.
     private static final int FILES = 20;
 
@@ -122,12 +125,27 @@ public record SnapshotReader(
         try (Wave wave = new Wave()) {
             var entitled = wave.start(() -> withFiles(withRights(seen, token), caches));
             var external = wave.start(() -> readExternal(seen, at, caches));
+            var onlyGlobal = wave.start(() -> onlyGlobal(seen, caches));
             // Mounts that hang delay only their own part.
-            ClusterSnapshot rest = entitled.get();
+            ClusterSnapshot read = entitled.get();
+            ClusterSnapshot rest =
+                    onlyGlobal.get()
+                            ? read.withRights(read.rights().map(Capabilities::withOnlyGlobal))
+                            : read;
             out.publish(_ -> rest);
             Part<ExternalMounts> mounts = external.get();
             out.publish(s -> s.withExternal(mounts));
         }
+    }
+
+    /// Asks only where a reload would go node by node unless the user names a scope. No policy limits the root token.
+    private boolean onlyGlobal(ClusterSnapshot seen, Caches caches) {
+        boolean root = seen.token().known().filter(t -> t.policies().contains("root")).isPresent();
+        return forPlans
+                && !root
+                && !connection.readOnly()
+                && traits().standbysCanCrash()
+                && caches.scope().required(connection.client(), connection.at(), namespace());
     }
 
     private ClusterSnapshot withRights(ClusterSnapshot snapshot, TokenReader token) {

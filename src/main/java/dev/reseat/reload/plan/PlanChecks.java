@@ -7,6 +7,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RiskKind;
+import dev.reseat.reload.RunningNodes;
 import dev.reseat.reload.StartEvidence;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.TokenUses;
@@ -126,6 +127,15 @@ final class PlanChecks {
                     RiskKind.NO_EFFECT,
                     Code.RIGHTS_UNREAD,
                     "Couldn’t check whether your token may reload plugins.");
+        } else if (rights.get().onlyGlobal() && plan.choice().scope() != ReloadScope.GLOBAL) {
+            String text =
+                    "The server would refuse this, because %s. Use the global scope, or another token."
+                            .formatted(RunningNodes.ONLY_GLOBAL);
+            if (setsNewVersion()) {
+                found.stop(Code.LACKS_RIGHT, text);
+            } else {
+                found.warn(RiskKind.NO_EFFECT, Code.LACKS_RIGHT, text);
+            }
         } else if (rights.get().may("update", Capabilities.RELOAD)) {
             found.pass(
                     Code.MAY_RELOAD,

@@ -14,7 +14,8 @@ import java.util.Set;
 /// may still refuse a request.
 ///
 /// @param byPath capabilities by path, such as `update`, `sudo`, `root`, `deny`
-public record Capabilities(Map<String, Set<String>> byPath) {
+/// @param onlyGlobal true if a policy is known to refuse every reload without `scope=global`
+public record Capabilities(Map<String, Set<String>> byPath, boolean onlyGlobal) {
     /// The path on which a reload needs `update`.
     public static final String RELOAD = "sys/plugins/reload/backend";
 
@@ -47,6 +48,14 @@ public record Capabilities(Map<String, Set<String>> byPath) {
 
     public Capabilities {
         byPath = Map.copyOf(byPath);
+    }
+
+    public Capabilities(Map<String, Set<String>> byPath) {
+        this(byPath, false);
+    }
+
+    public Capabilities withOnlyGlobal() {
+        return new Capabilities(byPath, true);
     }
 
     public static List<String> paths() {

@@ -72,6 +72,11 @@ public record ClusterSnapshot(
         return all;
     }
 
+    /// Returns true if the token's policy is known to allow a reload only with `scope=global`.
+    public boolean onlyGlobal() {
+        return rights.known().filter(Capabilities::onlyGlobal).isPresent();
+    }
+
     public Optional<Node> active() {
         return nodes.known().orElse(List.of()).stream().filter(Node::active).findFirst();
     }
