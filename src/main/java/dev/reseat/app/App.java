@@ -383,7 +383,7 @@ final class App implements AutoCloseable {
     /// Closes a window at once if its run has nothing more to send. Otherwise asks the user.
     private void close(WindowEvent event, AppWindow owner, Window window) {
         event.consume();
-        if (owner.reloadFeature().leave().mayLeave(() -> end(owner, window))) {
+        if (owner.reloadFeature().mayLeave(() -> end(owner, window))) {
             end(owner, window);
         }
     }

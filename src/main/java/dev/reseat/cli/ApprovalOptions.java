@@ -98,6 +98,18 @@ final class ApprovalOptions {
                 .noted(Objects.requireNonNullElse(ticket, ""));
     }
 
+    /// Returns the options for a next step within the same command. The user is asked for it.
+    ApprovalOptions asking() {
+        ApprovalOptions next = new ApprovalOptions();
+        next.name = name;
+        next.ticket = ticket;
+        next.logs = logs;
+        accepted.stream()
+                .filter(Check.Code.UNSEEN_NODES.name()::equals)
+                .forEach(next.accepted::add);
+        return next;
+    }
+
     /// Adds the options that also hold for the next step. A known failure has to be accepted anew.
     void repeatIn(ShellCommand command) {
         String unseen = Check.Code.UNSEEN_NODES.name();

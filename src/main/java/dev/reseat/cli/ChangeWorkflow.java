@@ -59,14 +59,22 @@ final class ChangeWorkflow {
         void run() throws CommandFailure;
     }
 
+    private record Reviewed(ReloadPlan plan, boolean rehearses) {}
+
+    private record Ended(Progress progress, List<ReloadEvent> events) {}
+
     private ChangeWorkflow(
-            Invocation call, ClusterOptions where, ApprovalOptions options, Session session) {
+            Invocation call,
+            ClusterOptions where,
+            ApprovalOptions options,
+            Session session,
+            Assessment now) {
         this.call = call;
         this.out = call.output();
         this.where = where;
         this.options = options;
         this.session = session;
-        this.now = call.announce(session, session.readForPlan());
+        this.now = now;
     }
 
     /// Signs in and reads the cluster.
@@ -77,7 +85,8 @@ final class ChangeWorkflow {
         // Overrides the window's switch, which the user of a command doesn't see.
         session.connection().cluster().allowLogs(options.logs || call.practice().isPresent());
         session.connection().cluster().readForPlans(true);
-        return new ChangeWorkflow(call, where, options, session);
+        return new ChangeWorkflow(
+                call, where, options, session, call.announce(session, session.readForPlan()));
     }
 
     Assessment now() {
@@ -190,6 +199,27 @@ final class ChangeWorkflow {
     /// Returns the exit code.
     int make(ReloadChoice choice, SecretValues secrets, Preparation preparation)
             throws CommandFailure {
+        Reviewed reviewed = review(choice);
+        if (options.dryRun) {
+            out.say("Dry run: nothing was sent.");
+            return out.end(PLAN, covers(reviewed.plan()) ? ExitCode.DONE : ExitCode.ATTENTION);
+        }
+        return end(send(choice, reviewed, secrets, preparation));
+    }
+
+    /// Takes a next step with the token of this command, after showing its plan and asking.
+    private ReloadRun follow(ReloadChoice step) throws CommandFailure {
+        ChangeWorkflow next =
+                new ChangeWorkflow(call, where, options.asking(), session, session.readForPlan());
+        Progress progress =
+                next.send(step, next.review(step), SecretValues.NONE, () -> {}).progress();
+        out.note(progress.notRecorded());
+        RunText.print(progress.run(), true, next.now.snapshot().catalog().known(), out);
+        return progress.run();
+    }
+
+    /// Shows the plan of a choice, and refuses it if no answer could allow it.
+    private Reviewed review(ReloadChoice choice) throws CommandFailure {
         ReloadPlan plan = session.plan(choice);
         PlanText.print(plan, options.dryRun, out);
         boolean causeStays = plan.fails() && session.trials(plan).stream().anyMatch(Trial::fails);
@@ -212,13 +242,17 @@ final class ChangeWorkflow {
             skipRehearsal(unclear.get());
             rehearses = false;
         }
-        if (options.dryRun) {
-            out.say("Dry run: nothing was sent.");
-            return out.end(PLAN, covers(plan) ? ExitCode.DONE : ExitCode.ATTENTION);
-        }
+        return new Reviewed(plan, rehearses);
+    }
+
+    /// Asks, rehearses, and follows the run to its end.
+    private Ended send(
+            ReloadChoice choice, Reviewed reviewed, SecretValues secrets, Preparation preparation)
+            throws CommandFailure {
+        ReloadPlan plan = reviewed.plan();
         String name = confirm(plan);
         preparation.run();
-        if (rehearses) {
+        if (reviewed.rehearses()) {
             plan = rehearse(plan, name);
         } else if (!options.yes) {
             // The question may have been open for minutes.
@@ -248,7 +282,7 @@ final class ChangeWorkflow {
         } finally {
             suspendable.run();
         }
-        return end(begun.progress(), events);
+        return new Ended(begun.progress(), events);
     }
 
     /// Prints the way back of the failed run that a blocked plan was to repair, so that `--accept` isn't the only advice.
@@ -450,16 +484,18 @@ final class ChangeWorkflow {
         }
     }
 
-    private int end(Progress progress, List<ReloadEvent> events) {
+    private int end(Ended ended) {
+        Progress progress = ended.progress();
         ReloadRun run = progress.run();
         boolean done = CheckedRun.done(run);
         out.note(progress.notRecorded());
         RunText.print(run, true, now.snapshot().catalog().known(), out);
-        List<ReloadEvent> all = new ArrayList<>(events);
+        List<ReloadEvent> all = new ArrayList<>(ended.events());
         out.document().remove(List.of("accept", "confirm"));
         out.document().putArray("next");
-        if (CheckedRun.needed(session, run)) {
-            CheckedRun after = CheckedRun.of(session, run, true);
+        CheckedRun after =
+                CheckedRun.needed(session, run) ? CheckedRun.of(session, run, true) : null;
+        if (after != null) {
             all.addAll(after.check());
             after.run()
                     .outage()
@@ -475,6 +511,9 @@ final class ChangeWorkflow {
         }
         boolean saved =
                 ReportSaver.deliver(call, new Journal.Stored(run.plan(), all), options.report);
+        if (after != null) {
+            new LastToken(call, session, now.snapshot().token(), this::follow).keep(after);
+        }
         if (!done || !covers(run.plan())) {
             return out.end(ReportSaver.FORMAT, ExitCode.ATTENTION);
         }

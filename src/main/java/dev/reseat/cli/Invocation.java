@@ -13,6 +13,7 @@ import dev.reseat.reload.rehearsal.TemporaryMounts;
 import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.session.Connection;
+import dev.reseat.session.ExitCode;
 import dev.reseat.session.JournaledRuns;
 import dev.reseat.session.Refusal;
 import dev.reseat.session.SavedTestReads;
@@ -350,11 +351,17 @@ final class Invocation implements AutoCloseable {
     }
 
     private void abort() {
-        int code =
-                output.fail(
-                        new CommandFailure(
-                                CommandFailure.Code.INTERRUPTED,
-                                "Interrupted. No reload was sent."));
+        int code;
+        if (signals.hasRun()) {
+            output.warn("Interrupted. No further reload was sent.");
+            code = output.end(ReportSaver.FORMAT, ExitCode.ATTENTION);
+        } else {
+            code =
+                    output.fail(
+                            new CommandFailure(
+                                    CommandFailure.Code.INTERRUPTED,
+                                    "Interrupted. No reload was sent."));
+        }
         close();
         environment.exit(code);
     }

@@ -17,6 +17,7 @@ final class StopSignals {
     private final Runnable abort;
     private int received;
     private boolean changing;
+    private boolean ran;
     private Optional<StartResult.Begun> run = Optional.empty();
 
     /// @param abort ends the process, while no change has begun
@@ -59,6 +60,19 @@ final class StopSignals {
     synchronized boolean beginChange() {
         changing |= received == 0;
         return received == 0;
+    }
+
+    /// Lets a signal end the command again, because its run has ended and it waits for the user.
+    synchronized void endChange() {
+        changing = false;
+        received = 0;
+        run = Optional.empty();
+        ran = true;
+    }
+
+    /// Returns true after [#endChange()].
+    synchronized boolean hasRun() {
+        return ran;
     }
 
     /// Keeps the process from being suspended, because it couldn't close a node's log then.

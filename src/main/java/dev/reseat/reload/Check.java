@@ -46,6 +46,8 @@ public record Check(
         TOKEN_USES_LIMITED,
         /// The active node may not get the token.
         TOKEN_WITHHELD,
+        /// The plan restarts the auth method that has issued the token, and a failure would keep it down.
+        OWN_SIGN_IN,
 
         // The server and the scope
         UNKNOWN_SERVER,

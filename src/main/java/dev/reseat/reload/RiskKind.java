@@ -8,6 +8,8 @@ public enum RiskKind {
     FAILS,
     /// The cluster loses its quorum.
     CLUSTER_STOPS,
+    /// The user can't sign in again.
+    LOCKS_OUT,
     /// The running binary can't be restored.
     NO_WAY_BACK,
     /// Plugins outside the plan go down on a node.

@@ -66,7 +66,9 @@ public record TokenReader(
                 data.path("display_name").asString(""),
                 List.copyOf(policies),
                 left(data).map(asked::plus).orElse(null),
-                data.path("num_uses").asInt(0));
+                data.path("num_uses").asInt(0),
+                new Namespace(data.path("namespace_path").asString("")),
+                data.path("path").asString(""));
     }
 
     /// Returns the time that the server gives the token. Empty if it never expires.

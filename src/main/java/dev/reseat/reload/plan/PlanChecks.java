@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Lists what the user should read before sending. Only what is certain to fail stops the plan.
 final class PlanChecks {
@@ -93,6 +94,7 @@ final class PlanChecks {
         evidence.checks().forEach(found::add);
         rights();
         token();
+        ownSignIn();
         server();
         TestSentences.planned(plan).ifPresent(text -> found.note(Code.TEST_READS, text));
         new NodeChecks(snapshot, plan, found).add(ExpectedNodes.absent(assessment));
@@ -182,6 +184,23 @@ final class PlanChecks {
         if (facts.get().usesLeft() > 0) {
             uses(facts.get().usesLeft());
         }
+    }
+
+    /// Other servers start a failed mount again with the next sign-in.
+    private void ownSignIn() {
+        TokenFacts token = snapshot.token().known().orElse(null);
+        if (token == null || traits.afterFailure() != ServerTraits.AfterFailure.STAYS_DEAD) {
+            return;
+        }
+        Stream.concat(plan.mounts().stream().map(plan::locate), plan.interrupted().stream())
+                .filter(token::cameFrom)
+                .findFirst()
+                .ifPresent(mount ->
+                        found.warn(
+                                RiskKind.LOCKS_OUT,
+                                Code.OWN_SIGN_IN,
+                                "You signed in at %s. If it doesn’t start again, nobody can sign in there, and going back needs a token that exists. Keep a second one at hand."
+                                        .formatted(mount.seenFrom(plan.origin().namespace()))));
     }
 
     private void uses(int left) {

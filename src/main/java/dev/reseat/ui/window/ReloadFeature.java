@@ -1,6 +1,7 @@
 package dev.reseat.ui.window;
 
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.state.Damage;
 import dev.reseat.session.Connection;
 import dev.reseat.session.Runs;
 import dev.reseat.ui.kit.Lazy;
@@ -11,6 +12,8 @@ import dev.reseat.ui.reload.ReloadPanelView;
 import dev.reseat.ui.reload.history.HistoryModel;
 import dev.reseat.ui.reload.history.HistoryText;
 import dev.reseat.ui.reload.history.ResultsView;
+import dev.reseat.ui.reload.leave.KeepTokenModel;
+import dev.reseat.ui.reload.leave.KeepTokenView;
 import dev.reseat.ui.reload.leave.LeaveModel;
 import dev.reseat.ui.reload.leave.LeaveView;
 import dev.reseat.ui.reload.model.ReloadModel;
@@ -22,8 +25,10 @@ import dev.reseat.ui.reload.version.NewVersionModel;
 import dev.reseat.ui.reload.version.NewVersionView;
 import dev.reseat.ui.search.SearchItem;
 import dev.reseat.ui.search.Section;
+import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.state.UiServices;
+import dev.reseat.vault.plugins.MountLocation;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +42,7 @@ import javafx.scene.Node;
 public final class ReloadFeature {
     private final ReloadModel reload;
     private final LeaveModel leave;
+    private final KeepTokenModel token;
     private final HistoryModel history;
     private final NewVersionModel newVersion;
     private final CopyModel copies;
@@ -60,6 +66,11 @@ public final class ReloadFeature {
                         () -> reload.stateProperty().get().run().map(r -> r.run().plan().id()),
                         () -> showPastRun(window));
         this.leave = new LeaveModel(reload);
+        this.token =
+                new KeepTokenModel(
+                        reload,
+                        () -> window.live().stateProperty().getValue().tokenRefused(),
+                        mount -> showNextStep(window, mount));
         this.newVersion =
                 new NewVersionModel(
                         session, window.practice(), services.threads(), window::readAgain);
@@ -74,7 +85,7 @@ public final class ReloadFeature {
         reload.stateProperty().addListener((_, before, now) -> follow(window, before, now));
         // a run on another cluster says nothing about the mounts shown now
         connection.addListener((_, _, _) -> showOnBoard(window));
-        window.askBeforeLeaving(leave::mayLeave);
+        window.askBeforeLeaving(this::mayLeave);
         window.signInAgain().keepPlan(this::keep);
     }
 
@@ -206,6 +217,32 @@ public final class ReloadFeature {
                                 connection.filter(c -> c.reaches(r.run().plan())).isPresent()));
     }
 
+    /// Returns true if the user can disconnect or close the window at once. Otherwise asks, and may leave after the answers.
+    public boolean mayLeave(Runnable leaving) {
+        Runnable despiteToken =
+                () -> {
+                    if (leave.mayLeave(leaving)) {
+                        leaving.run();
+                    }
+                };
+        return token.mayLeave(despiteToken) && leave.mayLeave(leaving);
+    }
+
+    /// Shows the verdict with its next steps, or else the details of a mount, which offer its repair.
+    private void showNextStep(WindowModel window, MountLocation mount) {
+        if (reload.stateProperty().get() instanceof ReloadState.Ended ended
+                && Damage.of(ended.view().run()).mounts().contains(mount)) {
+            workspace.ifPresent(Workspace::showReload);
+        } else if (window.connectionProperty()
+                .get()
+                .filter(c -> c.cluster().namespace().equals(mount.namespace()))
+                .isPresent()) {
+            window.open(new DetailsTarget.OfMount(mount.path()));
+        } else {
+            window.navigation().namespaces().go(mount.namespace());
+        }
+    }
+
     /// The checks before leaving. The application also uses them before closing the window.
     public LeaveModel leave() {
         return leave;
@@ -253,6 +290,7 @@ public final class ReloadFeature {
                 new ConfirmView(reload),
                 new ConfirmRehearsalView(reload),
                 new LeaveView(leave),
+                new KeepTokenView(token),
                 new NewVersionView(newVersion),
                 new CopyView(copies));
     }

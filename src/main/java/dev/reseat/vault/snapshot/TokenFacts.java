@@ -1,5 +1,7 @@
 package dev.reseat.vault.snapshot;
 
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.plugins.MountLocation;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -10,10 +12,30 @@ import org.jspecify.annotations.Nullable;
 /// @param displayName the server's name for the token's owner
 /// @param expires by this computer's clock, which also runs while the computer sleeps; null if it never expires (root)
 /// @param usesLeft remaining requests; 0 means unlimited. Every read uses one, so Reseat warns about limited tokens
+/// @param namespace the one that has issued it
+/// @param path the request that has issued it, such as `auth/userpass/login/ann`; empty if unknown
 public record TokenFacts(
-        String displayName, List<String> policies, @Nullable Instant expires, int usesLeft) {
+        String displayName,
+        List<String> policies,
+        @Nullable Instant expires,
+        int usesLeft,
+        Namespace namespace,
+        String path) {
     public TokenFacts {
         policies = List.copyOf(policies);
+    }
+
+    /// Creates the facts of a token whose origin is unknown.
+    public TokenFacts(
+            String displayName, List<String> policies, @Nullable Instant expires, int usesLeft) {
+        this(displayName, policies, expires, usesLeft, Namespace.ROOT, "");
+    }
+
+    /// Returns true if a sign-in at this auth mount has issued it. No mount lies below another, so a prefix decides.
+    public boolean cameFrom(MountLocation mount) {
+        return mount.path().isAuth()
+                && mount.namespace().equals(namespace)
+                && path.startsWith(mount.path().value());
     }
 
     public Optional<Instant> expiry() {
