@@ -3,6 +3,7 @@ package dev.reseat.cli;
 import dev.reseat.session.ExitCode;
 import dev.reseat.session.Refusal;
 import java.util.Collection;
+import java.util.List;
 
 /// Ends a command before it has started a run.
 public final class CommandFailure extends Exception {
@@ -68,6 +69,35 @@ public final class CommandFailure extends Exception {
                 refusal.code() == Refusal.Code.NOT_RECORDED || refusal.code() == Refusal.Code.CLOSED
                         ? ExitCode.STUCK
                         : ExitCode.ATTENTION;
+    }
+
+    private CommandFailure(CommandFailure failure, String more) {
+        super(failure.why() + " " + more);
+        this.code = failure.code;
+        this.exitCode = failure.exitCode;
+    }
+
+    /// Adds the likely cause to a refusal of the arguments, if one has a line end. The message shows that as a blank at most.
+    CommandFailure about(List<String> arguments) {
+        if (exitCode != ExitCode.USAGE) {
+            return this;
+        }
+        for (int i = 1; i < arguments.size(); i++) {
+            String word = arguments.get(i);
+            if (word.matches("(?s)[\\r\\n].*|.*[\\r\\n]")) {
+                // Only options are named, because a value can be a secret.
+                String before = word.startsWith("--") ? word : arguments.get(i - 1);
+                String which =
+                        before.startsWith("--")
+                                ? "The argument " + before.strip().replaceFirst("(?s)=.*", "")
+                                : "An argument";
+                return new CommandFailure(
+                        this,
+                        which
+                                + " has a stray line end, as from a file that was saved on Windows. Remove it.");
+            }
+        }
+        return this;
     }
 
     static CommandFailure usage(String why) {

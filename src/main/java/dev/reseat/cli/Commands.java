@@ -44,7 +44,7 @@ public final class Commands {
         } catch (CommandLine.ParameterException e) {
             String help = " Try reseat " + arguments.getFirst() + " --help.";
             return new Output(environment, arguments.contains("--json"))
-                    .fail(CommandFailure.usage(Help.explain(e) + help));
+                    .fail(CommandFailure.usage(Help.explain(e) + help).about(arguments));
         }
         if (command.help) {
             line.setCommandName("reseat " + arguments.getFirst());
@@ -56,7 +56,7 @@ public final class Commands {
             try {
                 return exitCode(command, command.run(call), environment);
             } catch (CommandFailure e) {
-                return output.fail(e);
+                return output.fail(e.about(arguments));
             }
         } catch (RuntimeException e) {
             System.getLogger(Commands.class.getName())

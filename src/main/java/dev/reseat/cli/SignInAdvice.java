@@ -1,5 +1,6 @@
 package dev.reseat.cli;
 
+import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.TlsCause;
 import dev.reseat.vault.answer.VaultFailure;
 
@@ -12,6 +13,11 @@ final class SignInAdvice {
 
     /// @param saved true for a saved connection, which takes no certificates from the environment
     static String of(VaultFailure why, boolean saved) {
+        NodeAddress address = why.tried().address();
+        if (address.value().endsWith("/v1") && blamesPath(why)) {
+            return "The address %s ends in /v1, which Reseat adds itself. Use %s instead."
+                    .formatted(address, address.value().replaceFirst("/v1$", ""));
+        }
         String advice =
                 switch (why) {
                     case VaultFailure.Untrusted f ->
@@ -22,6 +28,11 @@ final class SignInAdvice {
                 };
         return (why.what() + " " + advice).strip()
                 + (why.words().isEmpty() ? "" : " Message: " + why.words());
+    }
+
+    /// Returns true if a server has refused the first request, which needs no token. A gateway can serve it below `/v1` too.
+    private static boolean blamesPath(VaultFailure why) {
+        return why.tried().path().endsWith("sys/seal-status") && why.mayBeThePath();
     }
 
     private static String tls(TlsCause cause, String usual, boolean saved) {

@@ -181,9 +181,12 @@ public final class EnvironmentReader {
         String from = file.startsWith(home) ? "~/" + home.relativize(file) : file.toString();
         String why = "it has something else than a token";
         try {
-            String text = TextFile.read(file);
-            Token token = new Token(text);
-            if (text.length() <= LARGEST_TOKEN && token.reveal().matches("[!-~]*")) {
+            if (Files.size(file) > LARGEST_TOKEN) {
+                throw new IOException(
+                        "the file is larger than %d KiB".formatted(LARGEST_TOKEN / 1024));
+            }
+            Token token = new Token(TextFile.read(file));
+            if (token.reveal().matches("[!-~]*")) {
                 return token.isEmpty() ? null : new Sourced<>(token, from);
             }
         } catch (IOException e) {

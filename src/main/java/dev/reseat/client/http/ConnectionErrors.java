@@ -85,7 +85,7 @@ public final class ConnectionErrors {
         return switch (trouble) {
             case TunnelFailure e -> clause(e);
             case UnknownHostException _ -> "no such host";
-            case NoRouteToHostException _ -> "no route to that host";
+            case NoRouteToHostException _ -> noRoute(System.getProperty("os.name", ""));
             // Its text is translated. The system's time limit throws it too, but ours ends earlier.
             case ConnectException _ -> "connection refused";
             case SSLException e -> TlsErrors.clause(e);
@@ -94,6 +94,13 @@ public final class ConnectionErrors {
             case IOException e when has(e, "unexpected end of stream") -> "the connection broke";
             default -> "the connection broke: " + message(trouble);
         };
+    }
+
+    /// From version 15, macOS answers so for the own subnet unless the app has a permission. Terminal's programs don't need it.
+    static String noRoute(String system) {
+        return system.startsWith("Mac")
+                ? "no route to that host (if it is in your own network, allow Reseat in System Settings under Privacy & Security, Local Network)"
+                : "no route to that host";
     }
 
     /// Load balancers without a healthy server do this. It says nothing about the certificate.

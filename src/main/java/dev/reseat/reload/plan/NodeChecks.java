@@ -112,6 +112,13 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
                     RiskKind.HITS_OTHERS,
                     Code.NODES_UNREAD,
                     "The list of nodes can’t be read, so the request may not go to the active node.");
+        } else if (snapshot.nodes() instanceof Part.Partial<?> partial
+                && partial.why().byPolicy()) {
+            // The active node has refused the list, so there is one.
+            found.stop(
+                    Code.NO_ACTIVE_NODE,
+                    "This node doesn’t name the active one, as with redact_addresses, and %s. Ask for that right, or connect to the active node’s own address."
+                            .formatted(partial.why().brief()));
         } else {
             found.stop(
                     Code.NO_ACTIVE_NODE,

@@ -286,6 +286,24 @@ public sealed interface VaultFailure {
         };
     }
 
+    /// Returns true if a server has answered as it does below a wrong path of its address. False for an outage, because a shorter path
+    /// of the same gateway may lead to another cluster.
+    default boolean mayBeThePath() {
+        return switch (this) {
+            case NotVault f -> f.status() < 429;
+            case Rejected f -> f.status() < 429;
+            case NotFound _,
+                    NotOffered _,
+                    TokenRefused _,
+                    Denied _,
+                    ProxyRefused _,
+                    Standby _,
+                    Sealed _ ->
+                    true;
+            default -> false;
+        };
+    }
+
     /// Returns true if the token's policies keep it from the answer, so that asking again won't help.
     default boolean byPolicy() {
         return this instanceof Denied || this instanceof Held;

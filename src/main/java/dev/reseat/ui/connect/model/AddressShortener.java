@@ -31,7 +31,7 @@ record AddressShortener(Function<ServerAddress, Greeting> greeter, List<NodeAddr
                 !stored.contains(whole)
                         && !whole.shorter().isEmpty()
                         && greet(server, whole) instanceof Greeting.NotMet not
-                        && mayBeThePath(not.why());
+                        && not.why().mayBeThePath();
         return wrong ? shorter(server, whole).orElse(whole) : whole;
     }
 
@@ -41,30 +41,13 @@ record AddressShortener(Function<ServerAddress, Greeting> greeter, List<NodeAddr
         boolean wrong =
                 stored.contains(whole)
                         && !whole.shorter().isEmpty()
-                        && mayBeThePath(why)
+                        && why.mayBeThePath()
                         && greet(server, whole) instanceof Greeting.NotMet;
         return (wrong ? shorter(server, whole) : Optional.<NodeAddress>empty())
                 .<VaultFailure>map(to ->
                         new VaultFailure.Elsewhere(
                                 why.tried(), "a server responds only at " + to, to))
                 .orElse(why);
-    }
-
-    /// Returns false for an outage. A shorter path of the same gateway may lead to another cluster.
-    private static boolean mayBeThePath(VaultFailure why) {
-        return switch (why) {
-            case VaultFailure.NotVault f -> f.status() < 429;
-            case VaultFailure.Rejected f -> f.status() < 429;
-            case VaultFailure.NotFound _,
-                    VaultFailure.NotOffered _,
-                    VaultFailure.TokenRefused _,
-                    VaultFailure.Denied _,
-                    VaultFailure.ProxyRefused _,
-                    VaultFailure.Standby _,
-                    VaultFailure.Sealed _ ->
-                    true;
-            default -> false;
-        };
     }
 
     private Optional<NodeAddress> shorter(ServerAddress server, NodeAddress whole) {
