@@ -1,4 +1,4 @@
-package dev.reseat.session;
+package dev.reseat.reload.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -11,7 +11,7 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.execute.Runner;
 import dev.reseat.reload.journal.JournalException;
-import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.session.Scope;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Capabilities;

@@ -1,10 +1,9 @@
-package dev.reseat.session;
+package dev.reseat.reload.state;
 
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Step;
-import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Capabilities;
