@@ -192,7 +192,7 @@ class ArchitectureTest {
     void sessionKnowsNoWindow() {
         mayKnow(
                 "session",
-                List.of("text", "vault", "reload", "history", "profile"),
+                List.of("text", "wave", "vault", "reload", "history", "profile"),
                 "the rules of safety hold for whoever asks");
     }
 

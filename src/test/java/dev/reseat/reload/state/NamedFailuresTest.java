@@ -35,9 +35,11 @@ class NamedFailuresTest {
                 List.of(
                         Example.row("auth/docs/", "docs", OLD),
                         Example.row("auth/docs/", "docs", NEW)));
+        // Only this server still gets one request for both types. Stored runs have it on any.
+        boolean bothTypes = all.stream().anyMatch(m -> !m.path().isAuth());
         ReloadPlan plan =
                 Plans.ofPlugin(
-                        Example.snapshot(VAULT_1_20, all, rows),
+                        Example.snapshot(bothTypes ? Example.VAULT_1_9 : VAULT_1_20, all, rows),
                         ReloadScope.LOCAL,
                         PluginType.AUTH,
                         "docs");
