@@ -8,6 +8,7 @@ import dev.reseat.reload.state.OwnAnswers;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.plugins.PluginBuild;
 import java.util.Optional;
+import java.util.Set;
 
 /// Tells apart the green runs in which a restart left no trace. Stored verdicts have one word for both. Pure.
 public enum PlainSuccess {
@@ -15,6 +16,17 @@ public enum PlainSuccess {
     RELOADED,
     /// The server has accepted the requests, and the mounts respond.
     ACCEPTED;
+
+    /// The checks which say that a cluster has nodes beside those of the plan, or may have.
+    private static final Set<Check.Code> OTHER_NODES =
+            Set.of(
+                    Check.Code.OTHER_NODES_KEEP,
+                    Check.Code.STARTS_LATER,
+                    Check.Code.RELOAD_SPREADS,
+                    Check.Code.SETTING_SPREADS,
+                    Check.Code.NODES_UNREAD,
+                    Check.Code.NODES_PARTLY_READ,
+                    Check.Code.UNLISTED_MEMBERS);
 
     /// Returns empty for every other verdict, and for a run without mounts. Linear in the cells.
     public static Optional<PlainSuccess> of(ReloadRun run) {
@@ -35,7 +47,7 @@ public enum PlainSuccess {
     private static boolean leavesNoNodeOut(ReloadPlan plan) {
         return !plan.traits().othersRunPlugins()
                 || plan.clusterWide()
-                || !(plan.says(Check.Code.OTHER_NODES_KEEP) || plan.says(Check.Code.STARTS_LATER));
+                || OTHER_NODES.stream().noneMatch(plan::says);
     }
 
     private static boolean showsPlanned(ReloadRun.Placed at) {

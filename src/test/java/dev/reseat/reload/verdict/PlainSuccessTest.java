@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.Plans;
+import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
@@ -15,8 +16,11 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.state.OwnAnswers;
 import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.PlannedRequest;
 import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.List;
 import java.util.Optional;
@@ -75,6 +79,30 @@ class PlainSuccessTest {
     @Test
     void oneNodeOfSeveralThatRunPluginsIsNotEnough() {
         assertEquals(ACCEPTED, end(answered(sameBinary(Example.BAO_2_7, ReloadScope.LOCAL))));
+    }
+
+    @Test
+    void standbysThatFollowAReloadUnaskedHaveNotAnswered() {
+        assertEquals(ACCEPTED, end(answered(sameBinary(Example.BAO_2_7_1, ReloadScope.LOCAL))));
+    }
+
+    @Test
+    void oneNodeIsEnoughOnlyIfTheClusterIsKnownToHaveNoOther() {
+        List<Node> one = Example.threeNodes().subList(0, 1);
+        assertEquals(RELOADED, end(answered(thisNodeOf(Example.known(one)))));
+        assertEquals(
+                ACCEPTED,
+                end(
+                        answered(
+                                thisNodeOf(
+                                        new Part.Partial<>(
+                                                one, Example.START, SampleCluster.GONE)))));
+    }
+
+    private static ReloadPlan thisNodeOf(Part<List<Node>> nodes) {
+        List<Mount> same = List.of(Example.mount("docs/", "docs", Plans.OLD));
+        ClusterSnapshot cluster = Plans.snapshot(Example.BAO_2_7, same).withNodes(nodes);
+        return Plans.ofMounts(cluster, ReloadScope.LOCAL, Pace.TOGETHER, same);
     }
 
     @Test
