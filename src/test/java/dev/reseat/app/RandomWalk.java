@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.Await;
@@ -14,7 +13,6 @@ import dev.reseat.ui.board.content.Element;
 import dev.reseat.ui.reload.model.ReloadState;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.table.Row;
-import dev.reseat.ui.text.VerdictBadge;
 import dev.reseat.ui.window.Screen;
 import dev.reseat.ui.window.fixtures.Clicks;
 import dev.reseat.ui.window.fixtures.LayoutRest;
@@ -295,17 +293,13 @@ final class RandomWalk {
             return RandomWalk::anything;
         }
         IndexedCell<?> row = any(rows);
-        Journal.Summary run = (Journal.Summary) row.getItem();
+        String listed = ((Labeled) row.lookup(".badge")).getText();
         trail.add("old run " + row.getIndex());
         Clicks.click(row);
         return () ->
                 window.page() == WalkedWindow.Page.RUN
-                        // the list keeps "done, unverified" where the page says "done"
-                        && VerdictBadge.of(run)
-                                .word()
-                                .startsWith(
-                                        ((Labeled) window.scene().lookup("#reload-badge"))
-                                                .getText());
+                        && listed.equals(
+                                ((Labeled) window.scene().lookup("#reload-badge")).getText());
     }
 
     private BooleanSupplier nextProblem() {

@@ -32,6 +32,7 @@ public final class FakePast implements RunHistory {
     private final Map<RunId, Journal.Stored> whole = new HashMap<>();
     private final List<TouchedItem> asked = new CopyOnWriteArrayList<>();
     private boolean broken;
+    private int reads;
 
     /// Adds a run on this cluster that touched everything.
     public FakePast run(int daysAgo, String what, String verdict, String sentence) {
@@ -155,7 +156,13 @@ public final class FakePast implements RunHistory {
     @Override
     public Optional<Journal.Stored> read(RunId run) throws JournalException {
         trip();
+        reads++;
         return Optional.ofNullable(whole.get(run));
+    }
+
+    /// Counts how often a whole run was read.
+    public int reads() {
+        return reads;
     }
 
     @Override

@@ -16,6 +16,7 @@ import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.traits.ServerTraits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -64,6 +65,18 @@ public final class PastRun {
                         "",
                         "",
                         List.of()));
+    }
+
+    /// A global reload of one mount that keeps its build, and responds on all nodes.
+    public static Journal.Stored plain(ServerTraits server) {
+        ReloadPlan plan = Plans.sameBinary(server, ReloadScope.GLOBAL, Pace.TOGETHER, 1);
+        List<ReloadEvent> events = new ArrayList<>();
+        FakeRuns runs = FakeRuns.willing().at(YESTERDAY);
+        runs.start(plan, p -> p.run().newest().ifPresent(events::add));
+        runs.sent(0).done(0);
+        IntStream.range(0, plan.nodes().size()).forEach(n -> runs.seen(0, n, Plans.OLD));
+        runs.closed();
+        return new Journal.Stored(plan, events);
     }
 
     /// A rehearsal that found a node without the program.

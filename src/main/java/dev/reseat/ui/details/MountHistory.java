@@ -6,7 +6,6 @@ import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.journal.ReportFormat;
 import dev.reseat.reload.journal.TouchedItem;
 import dev.reseat.reload.state.ReloadRun;
-import dev.reseat.reload.verdict.PlainSuccess;
 import dev.reseat.session.Connection;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
@@ -14,24 +13,22 @@ import dev.reseat.ui.kit.card.Fact;
 import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.kit.desktop.TextClipboard;
 import dev.reseat.ui.state.DetailsTarget;
+import dev.reseat.ui.state.PastBadges;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
-import dev.reseat.ui.text.VerdictBadge;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Site;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// Past reloads that touched the shown item. Read in the background when another item is opened or the journal changes, but not
 /// for new snapshots. FX thread only.
 final class MountHistory extends BackgroundQuery<MountHistory.Result> {
     /// Limits the list to what is useful here. The Results screen has the rest.
-    static final int MOST = 20;
+    static final int MOST = PastBadges.AT_ONCE;
 
     private static final int WHOLE = 5;
 
@@ -46,18 +43,17 @@ final class MountHistory extends BackgroundQuery<MountHistory.Result> {
     /// @param read false before the first read
     /// @param trouble why the journal can't be read, as a sentence; empty if it can
     /// @param ranWell builds with which a mount worked, the newest first
-    /// @param badges of the runs that were read whole, which can say more than their stored verdicts
     record Result(
             Optional<Query> what,
             boolean read,
             List<Journal.Summary> runs,
             String trouble,
             List<PluginBuild> ranWell,
-            Map<RunId, BadgeText> badges) {
+            PastBadges badges) {
         static final Result NOTHING = unread(Optional.empty());
 
         static Result unread(Optional<Query> what) {
-            return new Result(what, false, List.of(), "", List.of(), Map.of());
+            return new Result(what, false, List.of(), "", List.of(), PastBadges.NONE);
         }
 
         /// Returns an empty card if the cluster doesn't name the item, because then the journal can't be searched for it.
@@ -74,21 +70,15 @@ final class MountHistory extends BackgroundQuery<MountHistory.Result> {
         }
 
         private Fact row(Panel panel, Journal.Summary run) {
-            BadgeText badge = badges.getOrDefault(run.run(), VerdictBadge.of(run));
+            BadgeText badge = badges.of(run);
             String id = run.run().value();
             String when = panel.date(run.begunAt());
             String said =
                     what.filter(MountHistory::ofMount).isPresent()
                             ? badge.word()
                             : badge.word() + " · " + run.what();
-            return new Fact(
-                            "details-run-" + id,
-                            when,
-                            said,
-                            run.sentence(),
-                            true,
-                            Optional.of(badge.tone()),
-                            List.of())
+            return Fact.state("details-run-" + id, when, badge.tone(), said, badge.why())
+                    .inWords()
                     .with(
                             Action.link(
                                     "details-run-" + id,
@@ -122,7 +112,7 @@ final class MountHistory extends BackgroundQuery<MountHistory.Result> {
         return item.map(each -> new Query(each.in(on.where().context()), on.site()));
     }
 
-    private Result read(Query what) {
+    private Result read(Query what, PastBadges known) {
         try {
             List<Journal.Summary> runs =
                     services.history().touching(what.item(), what.site(), MOST);
@@ -132,12 +122,14 @@ final class MountHistory extends BackgroundQuery<MountHistory.Result> {
                                     .runs(runs.subList(0, Math.min(WHOLE, runs.size())))
                                     .toList()
                             : List.of();
+            PastBadges badges = known.withNext(runs, services.history());
             return new Result(
-                    Optional.of(what), true, runs, "", ranWell(what.item(), whole), badges(whole));
+                    Optional.of(what), true, runs, "", ranWell(what.item(), whole), badges);
         } catch (JournalException e) {
             LOG.log(System.Logger.Level.WARNING, "the journal could not be asked", e);
             String trouble = Messages.text("past.trouble", String.valueOf(e.getMessage()));
-            return new Result(Optional.of(what), true, List.of(), trouble, List.of(), Map.of());
+            return new Result(
+                    Optional.of(what), true, List.of(), trouble, List.of(), PastBadges.NONE);
         }
     }
 
@@ -150,13 +142,6 @@ final class MountHistory extends BackgroundQuery<MountHistory.Result> {
                 .flatMap(run -> run.ranWell(new MountPath(mount.name())).stream())
                 .distinct()
                 .toList();
-    }
-
-    private static Map<RunId, BadgeText> badges(List<ReloadRun> runs) {
-        Map<RunId, BadgeText> badges = new HashMap<>();
-        runs.forEach(
-                run -> badges.put(run.plan().id(), VerdictBadge.of(run, PlainSuccess.of(run))));
-        return badges;
     }
 
     /// Shows the runs of an item, reading them if it is another one. An empty item clears the list.
@@ -173,7 +158,9 @@ final class MountHistory extends BackgroundQuery<MountHistory.Result> {
     /// Reads the runs again. The old ones stay until then.
     void again() {
         Result before = get();
-        before.what().ifPresent(what -> ask(() -> read(what), a -> a.first().orElse(before)));
+        before.what()
+                .ifPresent(what ->
+                        ask(() -> read(what, before.badges()), a -> a.first().orElse(before)));
     }
 
     void copyReport(RunId run) {

@@ -193,7 +193,7 @@ public final class ReloadFeature {
                         new SearchItem(
                                 "run:" + r.run().value(),
                                 r.what(),
-                                words.beside(r),
+                                words.beside(r, recent.badges()),
                                 () -> history.open(r.run())))
                 .toList();
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.Example;
 import dev.reseat.fakes.PastRun;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.ReloadEvent;
@@ -83,6 +84,19 @@ class MountHistoryTest extends DetailsSetup {
         snapshots.publish(SampleCluster.full());
         assertEquals("", model.history.property().get().trouble());
         assertEquals(1, model.history.property().get().runs().size());
+    }
+
+    @Test
+    void everyPlainReloadIsDoneHoweverOld() {
+        for (int i = 0; i < MountHistory.MOST; i++) {
+            past.whole(PastRun.plain(Example.VAULT_1_20));
+        }
+        connect();
+        snapshots.publish(SampleCluster.full());
+        opening.open(CORP);
+
+        MountHistory.Result result = model.history.property().get();
+        assertEquals("done", result.badges().of(result.runs().getLast()).word());
     }
 
     @Test

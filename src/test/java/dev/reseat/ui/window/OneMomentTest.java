@@ -67,8 +67,8 @@ class OneMomentTest {
             List<String> page = texts(window, "#reload-panel");
             assertTrue(page.contains("5 mounts are down on ip-10-42-33-118"), page::toString);
             assertEquals(
-                    List.of("At 14:02, the verdict was “done, unverified”."),
-                    page.stream().filter(t -> t.contains("verified")).toList());
+                    List.of("At 14:02, the verdict was “done”."),
+                    page.stream().filter(t -> t.contains("done")).toList());
             assertEquals(0, green(window));
         });
     }

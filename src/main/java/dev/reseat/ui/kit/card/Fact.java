@@ -29,33 +29,28 @@ public record Fact(
         links = List.copyOf(links);
     }
 
-    public Fact(
-            String id,
-            String name,
-            String value,
-            String source,
-            boolean words,
-            Optional<Tone> state,
-            List<Action> links) {
-        this(id, name, value, source, words, state, links, value.length());
-    }
-
     public Fact(String id, String name, String value) {
         this(id, name, value, "");
     }
 
     public Fact(String id, String name, String value, String source) {
-        this(id, name, value, source, false, Optional.empty(), List.of());
+        this(id, name, value, source, false, Optional.empty(), List.of(), value.length());
     }
 
     /// Creates the state of something, which has a colored dot.
     public static Fact state(String id, String name, Tone tone, String value, String source) {
-        return new Fact(id, name, value, source, false, Optional.of(tone), List.of());
+        return new Fact(
+                id, name, value, source, false, Optional.of(tone), List.of(), value.length());
     }
 
     /// Creates a fact whose value is a word of the program.
     public static Fact word(String id, String name, String value) {
-        return new Fact(id, name, value, "", true, Optional.empty(), List.of());
+        return new Fact(id, name, value).inWords();
+    }
+
+    /// Marks the value as a word of the program.
+    public Fact inWords() {
+        return new Fact(id, name, value, source, true, state, links, letters);
     }
 
     public Fact with(Action... more) {

@@ -9,6 +9,7 @@ import dev.reseat.ui.reload.model.OpenedRun;
 import dev.reseat.ui.reload.model.RunSummary;
 import dev.reseat.ui.state.FxValue;
 import dev.reseat.ui.state.LatestOnlyWorker;
+import dev.reseat.ui.state.PastBadges;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
@@ -38,11 +39,15 @@ public final class HistoryModel implements OpenedRun {
     private final Runnable show;
     private Runnable chosen = () -> {};
 
+    /// Only the background worker uses them.
+    private PastBadges badges = PastBadges.NONE;
+
     /// The list of recent runs.
     ///
     /// @param read false before the first read
     /// @param trouble why the journal can't be read, as a sentence; empty if it can
-    public record Result(boolean read, List<Journal.Summary> runs, String trouble) {}
+    public record Result(
+            boolean read, List<Journal.Summary> runs, PastBadges badges, String trouble) {}
 
     /// @param current the run in this window whose page is open
     public HistoryModel(
@@ -54,20 +59,32 @@ public final class HistoryModel implements OpenedRun {
         this.connection = connection;
         this.current = current;
         this.services = services;
-        this.recent = new FxValue<>(new Result(false, List.of(), ""), services.threads().fx());
-        this.latest =
-                new LatestOnlyWorker<>(
-                        services.threads().background(), _ -> recent.publish(recent()));
+        this.recent =
+                new FxValue<>(new Result(false, List.of(), badges, ""), services.threads().fx());
+        this.latest = new LatestOnlyWorker<>(services.threads().background(), _ -> publishRecent());
         connection.addListener((_, _, _) -> now());
+    }
+
+    private void publishRecent() {
+        Result now = recent();
+        recent.publish(now);
+        if (!badges.complete(now.runs())) {
+            refresh();
+        }
     }
 
     private Result recent() {
         try {
-            return new Result(true, services.history().recent(MOST), "");
+            List<Journal.Summary> runs = services.history().recent(MOST);
+            badges = badges.withNext(runs, services.history());
+            return new Result(true, runs, badges, "");
         } catch (JournalException e) {
             LOG.log(System.Logger.Level.WARNING, "the journal could not be asked", e);
             return new Result(
-                    true, List.of(), Messages.text("past.trouble", String.valueOf(e.getMessage())));
+                    true,
+                    List.of(),
+                    badges,
+                    Messages.text("past.trouble", String.valueOf(e.getMessage())));
         }
     }
 
@@ -208,7 +225,9 @@ public final class HistoryModel implements OpenedRun {
                 connection.get().map(Connection::where).filter(RunSummary::practiced).isPresent();
         List<Journal.Summary> others =
                 all.runs().stream().filter(r -> !RunSummary.practiced(r.where())).toList();
-        return practicing || others.isEmpty() ? all : new Result(all.read(), others, all.trouble());
+        return practicing || others.isEmpty()
+                ? all
+                : new Result(all.read(), others, all.badges(), all.trouble());
     }
 
     ReadOnlyObjectProperty<Optional<Connection>> connectionProperty() {

@@ -1,6 +1,7 @@
 package dev.reseat.ui.reload.history;
 
 import dev.reseat.reload.journal.Journal;
+import dev.reseat.ui.state.PastBadges;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
@@ -42,11 +43,11 @@ public record HistoryText(Clock clock) {
     }
 
     /// Returns the badge of the verdict. Without a verdict, its tooltip says that the run may still be active in another window.
-    static BadgeText badge(Journal.Summary run) {
+    static BadgeText badge(Journal.Summary run, PastBadges badges) {
         return run.verdict().isEmpty()
                 ? new BadgeText(
                         VerdictBadge.none().word(), Tone.UNKNOWN, Messages.text("past.open.why"))
-                : VerdictBadge.of(run);
+                : badges.of(run);
     }
 
     /// Formats `prod-eu`. Adds the namespace unless it is the root.
@@ -64,10 +65,10 @@ public record HistoryText(Clock clock) {
     }
 
     /// Returns the text that the search shows and matches next to what was reloaded: result, ticket, time, place and versions.
-    public String beside(Journal.Summary run) {
+    public String beside(Journal.Summary run, PastBadges badges) {
         return joined(
                 " · ",
-                badge(run).word(),
+                badge(run, badges).word(),
                 run.note(),
                 when(run.begunAt()),
                 place(run.where(), List.of()),
@@ -85,8 +86,8 @@ public record HistoryText(Clock clock) {
         return Stream.of(parts).filter(p -> !p.isEmpty()).collect(Collectors.joining(between));
     }
 
-    String accessible(Journal.Summary run) {
-        BadgeText badge = badge(run);
+    String accessible(Journal.Summary run, PastBadges badges) {
+        BadgeText badge = badge(run, badges);
         return Messages.text(
                 "past.accessible",
                 joined(", ", run.what(), how(run)),

@@ -13,6 +13,7 @@ import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.kit.card.CardView;
 import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.reload.model.ReloadModel;
+import dev.reseat.ui.state.PastBadges;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
@@ -45,6 +46,7 @@ final class RecentRunsPane extends VBox {
     private final ListView<Summary> list = new ListView<>();
     private final EmptyState empty = new EmptyState(Icon.HISTORY);
     private Set<String> contexts = Set.of();
+    private PastBadges badges = PastBadges.NONE;
 
     RecentRunsPane(ReloadModel model, HistoryModel history) {
         this.history = history;
@@ -74,7 +76,8 @@ final class RecentRunsPane extends VBox {
         list.setAccessibleText(Messages.text("past.recent"));
         list.setCellFactory(_ -> {
             LineCell<Summary> cell =
-                    new LineCell<>(this::row, history.words()::accessible, _ -> {});
+                    new LineCell<>(
+                            this::row, run -> history.words().accessible(run, badges), _ -> {});
             cell.setOnMouseClicked(e -> {
                 if (e.getButton() != MouseButton.PRIMARY) {
                     return;
@@ -103,7 +106,7 @@ final class RecentRunsPane extends VBox {
 
     /// Wraps each text instead of cutting it, because any part may tell two runs apart.
     private Node row(Summary run) {
-        BadgeText badge = HistoryText.badge(run);
+        BadgeText badge = HistoryText.badge(run, badges);
         Badge verdict = new Badge(badge.word(), badge.tone());
         PanelWidgets.explain(verdict, badge.why());
         Label when = PanelWidgets.muted(history.words().when(run.begunAt()));
@@ -155,6 +158,10 @@ final class RecentRunsPane extends VBox {
                                 all.runs().size() < HistoryModel.MOST ? "past.counts" : "past.most",
                                 n));
         body.getChildren().setAll(content(recent));
+        if (!badges.equals(recent.badges())) {
+            badges = recent.badges();
+            list.refresh();
+        }
         if (!list.getItems().equals(recent.runs())) {
             select(recent.runs());
         }

@@ -122,16 +122,15 @@ public final class RunSummary {
     }
 
     /// Formats `At 07:48, the verdict was “verified”.`, with the date if the run was checked on another day.
-    public static String formerVerdict(ReloadRun run, ZoneId zone) {
+    public static String formerVerdict(RunView view, ZoneId zone) {
+        ReloadRun run = view.run();
         ZonedDateTime end = run.endedAt().orElseThrow().atZone(zone);
         boolean sameDay =
                 run.checkedAgain()
                         .filter(c -> c.at().atZone(zone).toLocalDate().equals(end.toLocalDate()))
                         .isPresent();
         return Messages.text(
-                "run.formerVerdict",
-                (sameDay ? MINUTE : DAY).format(end),
-                run.verdict().orElseThrow().shown());
+                "run.formerVerdict", (sameDay ? MINUTE : DAY).format(end), view.badge().word());
     }
 
     public static Instant begun(RunView view) {

@@ -113,7 +113,7 @@ final class RunCards {
         ReloadRun run = now.run();
         ReloadPlan plan = run.plan();
         if (now.view().worse()) {
-            return RunSummary.formerVerdict(run, zone);
+            return RunSummary.formerVerdict(now.view(), zone);
         }
         // after a crash, the verdict came much later
         boolean crashed =

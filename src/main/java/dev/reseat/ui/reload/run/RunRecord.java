@@ -12,7 +12,6 @@ import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.answer.Probe;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /// The facts of a run. They fill the page of a run without mounts, and are under *Details* otherwise. Pure.
 final class RunRecord {
@@ -66,13 +65,6 @@ final class RunRecord {
     }
 
     private static Fact trial(String node, Tone tone, String key, String why) {
-        return new Fact(
-                "run-trial-" + node,
-                node,
-                Messages.text(key),
-                why,
-                true,
-                Optional.of(tone),
-                List.of());
+        return Fact.state("run-trial-" + node, node, tone, Messages.text(key), why).inWords();
     }
 }

@@ -16,6 +16,7 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.session.Connection;
+import dev.reseat.ui.state.PastBadges;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
@@ -25,7 +26,9 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import org.junit.jupiter.api.Test;
@@ -88,6 +91,29 @@ class HistoryModelTest {
         return model.listed(model.recentProperty().get()).runs().stream()
                 .map(Journal.Summary::what)
                 .toList();
+    }
+
+    @Test
+    void theListSaysDoneWhereTheRunDoesAndReadsEachRunOnce() {
+        FakePast past = new FakePast();
+        for (int i = 0; i <= PastBadges.AT_ONCE; i++) {
+            past.whole(PastRun.plain(Example.VAULT_1_20));
+        }
+        past.whole(PastRun.plain(Example.BAO_2_7)).whole(PastRun.partial());
+        HistoryModel model = over(past);
+
+        listed(model);
+        listed(model);
+
+        HistoryModel.Result list = model.recentProperty().get();
+        assertEquals(
+                Map.of("done", PastBadges.AT_ONCE + 1L, "done, unverified", 1L, "partial", 1L),
+                list.runs().stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        run -> list.badges().of(run).word(),
+                                        Collectors.counting())));
+        assertEquals(PastBadges.AT_ONCE + 2, past.reads());
     }
 
     @Test
@@ -188,8 +214,10 @@ class HistoryModelTest {
         model.refresh();
         waiting.runAll();
         Journal.Summary run = model.recentProperty().get().runs().getFirst();
-        assertTrue(HistoryText.badge(run).why().contains("Another copy of Reseat"));
+        assertTrue(
+                HistoryText.badge(run, PastBadges.NONE).why().contains("Another copy of Reseat"));
         assertEquals(
-                "no verdict · Today 14:02 · prod-eu / team-payments", model.words().beside(run));
+                "no verdict · Today 14:02 · prod-eu / team-payments",
+                model.words().beside(run, PastBadges.NONE));
     }
 }
