@@ -37,6 +37,7 @@ record MountFacts(
         Assessed assessed,
         BadgeText badge,
         Reasoning reasoning,
+        MountAnswer explanation,
         NodeReports words,
         Optional<MountState.Unanswered> unanswered,
         String unlisted,
@@ -55,10 +56,12 @@ record MountFacts(
                         Messages.text(ignored ? "plugins.builtin" : "mounts.state.inOrder"),
                         Tone.NEUTRAL,
                         "");
+        Reasoning reasoning = Reasoning.of(assessment, assessed, words);
         return new MountFacts(
                 assessed,
                 MountBadge.of(assessed.state()).orElse(order),
-                Reasoning.of(assessment, assessed, words),
+                reasoning,
+                MountAnswer.of(reasoning, assessment.failures()),
                 words,
                 Optional.ofNullable(assessment.unanswered().get(assessed.location())),
                 MissingItem.unreadable(assessment.snapshot().nodes()).orElse(""),
@@ -131,7 +134,8 @@ record MountFacts(
                         reasoning.reasons().stream()
                                 .filter(r -> !reasoning.answer().contains(r.sentence()))
                                 .map(MountFacts::line)
-                                .toArray(TextLine[]::new));
+                                .toArray(TextLine[]::new))
+                .with(explanation.wholeError());
     }
 
     String reasonsTitle() {
@@ -156,9 +160,7 @@ record MountFacts(
     private Card answer(Panel panel) {
         Card card =
                 Card.headline("details-why", Tone.NEUTRAL, reasoning.question())
-                        .with(
-                                TextLine.plain(reasoning.answer()),
-                                new TextLine(TextLine.Mark.QUOTE, reasoning.quote()));
+                        .with(explanation.lines());
         // where single nodes can be healed, the version works elsewhere
         boolean heals = heal.isPresent();
         Action.Kind kind = first && !heals ? Action.Kind.RECOMMENDED : Action.Kind.PLAIN;

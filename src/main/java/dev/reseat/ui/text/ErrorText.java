@@ -5,6 +5,7 @@ import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.stream.Stream;
 
@@ -17,28 +18,48 @@ public final class ErrorText {
 
     /// Shortens the error of a remembered failure that ends a sentence.
     public static String shortenedIn(String sentence, FailedReloads failures) {
-        return Stream.concat(failures.open(), failures.past().stream())
-                .map(FailedReload::words)
-                .filter(sentence::endsWith)
-                .max(Comparator.comparingInt(String::length))
+        return longest(failures, sentence::endsWith)
                 .map(error ->
                         sentence.substring(0, sentence.length() - error.length())
                                 + shortened(error))
                 .orElse(sentence);
     }
 
+    /// Finds the error of a remembered failure that a text quotes after a colon.
+    public static Optional<String> quotedIn(String text, FailedReloads failures) {
+        return longest(failures, error -> !error.isEmpty() && text.contains(": " + error));
+    }
+
+    private static Optional<String> longest(FailedReloads failures, Predicate<String> quoted) {
+        return Stream.concat(failures.open(), failures.past().stream())
+                .map(FailedReload::words)
+                .filter(quoted)
+                .max(Comparator.comparingInt(String::length));
+    }
+
+    /// Returns true if [#shortened] leaves something out.
+    public static boolean isLong(String error) {
+        return oneLine(error).codePoints().count() > LONGEST;
+    }
+
+    private static String oneLine(String error) {
+        return error.strip().replaceAll("\\s+", " ");
+    }
+
     /// Keeps a known cause. Otherwise leaves out the middle, because a server puts the cause at the end of its message.
     public static String shortened(String error) {
-        String text = error.strip().replaceAll("\\s+", " ");
-        if (text.codePointCount(0, text.length()) <= LONGEST) {
+        String text = oneLine(error);
+        if (!isLong(text)) {
             return text;
         }
         int tail = text.offsetByCodePoints(text.length(), -LONGEST * 3 / 4);
         Optional<MatchResult> known = PluginErrorGuide.causeIn(text);
         if (known.isEmpty()) {
-            return text.substring(0, text.offsetByCodePoints(0, LONGEST / 4))
+            // leaves out the words that the cuts have split
+            String head = text.substring(0, text.offsetByCodePoints(0, LONGEST / 4));
+            return head.replaceFirst(" \\S*$", "")
                     + " … "
-                    + text.substring(tail);
+                    + text.substring(tail).replaceFirst("^\\S{0,20} ", "");
         }
         // Vault lists one error for each plugin protocol that it has tried.
         Optional<String> item =
