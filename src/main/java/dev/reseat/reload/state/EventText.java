@@ -72,7 +72,7 @@ public final class EventText {
             case ReloadEvent.ConnectionsChecked e -> connections(e);
             case ReloadEvent.Logged e -> logged(e, plan);
             case ReloadEvent.LogMissed e ->
-                    NodeLogs.missed(plan.nodes().get(e.node()).name(), e.why());
+                    NodeLogs.Gap.of(e, plan).at(plan.nodes().get(e.node()).name());
             case ReloadEvent.RaftChecked e ->
                     plan.nodes().get(e.node()).name()
                             + (e.reached() ? " has received" : " hasn’t shown that it has received")
@@ -316,7 +316,8 @@ public final class EventText {
                         case WARNING -> Weight.NOTABLE;
                         case OTHER -> Weight.PLAIN;
                     };
-            case ReloadEvent.LogMissed _ -> Weight.UNKNOWN;
+            case ReloadEvent.LogMissed e ->
+                    NodeLogs.Gap.of(e, plan).expected() ? Weight.PLAIN : Weight.UNKNOWN;
             case ReloadEvent.RaftChecked e -> e.reached() ? Weight.PLAIN : Weight.UNKNOWN;
             case ReloadEvent.Stopped _ -> Weight.NOTABLE;
             case ReloadEvent.Closed e ->

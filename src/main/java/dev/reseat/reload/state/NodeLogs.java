@@ -29,6 +29,17 @@ public record NodeLogs(ReloadPlan plan, List<ReloadEvent> events) {
 
     private record Said(Says says, int mount, String text) {}
 
+    /// A reason why a log wasn't read. A log that Reseat never reads isn't missing.
+    record Gap(boolean expected, String why) {
+        static Gap of(ReloadEvent.LogMissed event, ReloadPlan plan) {
+            return new Gap(neverRead(plan.nodes().get(event.node())), event.why());
+        }
+
+        String at(String nodes) {
+            return expected ? nodes + ": " + why : "Log lines of " + nodes + " are missing: " + why;
+        }
+    }
+
     public NodeLogs {
         events = List.copyOf(events);
     }
@@ -71,25 +82,25 @@ public record NodeLogs(ReloadPlan plan, List<ReloadEvent> events) {
 
     /// Returns the gaps without those of performance standbys, whose logs Reseat never reads.
     public List<String> unexpectedGaps() {
-        return gaps(node -> node.role() != NodeRole.PERFORMANCE_STANDBY);
+        return gaps(node -> !neverRead(node));
+    }
+
+    private static boolean neverRead(PlannedNode node) {
+        return node.role() == NodeRole.PERFORMANCE_STANDBY && node.unseen() != null;
     }
 
     private List<String> gaps(Predicate<PlannedNode> counts) {
-        Map<String, Set<String>> nodes = new LinkedHashMap<>();
+        Map<Gap, Set<String>> nodes = new LinkedHashMap<>();
         for (ReloadEvent event : events) {
             if (event instanceof ReloadEvent.LogMissed e
                     && counts.test(plan.nodes().get(e.node()))) {
-                nodes.computeIfAbsent(e.why(), _ -> new TreeSet<>())
+                nodes.computeIfAbsent(Gap.of(e, plan), _ -> new TreeSet<>())
                         .add(plan.nodes().get(e.node()).name());
             }
         }
         return nodes.entrySet().stream()
-                .map(e -> missed(Plurals.some(e.getValue()), e.getKey()) + ".")
+                .map(e -> e.getKey().at(Plurals.some(e.getValue())) + ".")
                 .toList();
-    }
-
-    static String missed(String nodes, String why) {
-        return "Log lines of " + nodes + " are missing: " + why;
     }
 
     public Remark remark() {

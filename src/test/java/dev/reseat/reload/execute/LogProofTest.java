@@ -5,6 +5,7 @@ import static dev.reseat.fakes.RecordedCalls.CANNOT_TELL;
 import static dev.reseat.fakes.RecordedCalls.DOWN;
 import static dev.reseat.fakes.RecordedCalls.SERVES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -411,7 +412,7 @@ class LogProofTest {
     }
 
     @Test
-    void theLogOfAPerformanceStandbyIsMissingBecauseItIsNotRead() throws Exception {
+    void theLogOfAPerformanceStandbyIsNotReadAndSoNotMissing() throws Exception {
         ReloadRun run =
                 run(
                         named(
@@ -421,6 +422,7 @@ class LogProofTest {
 
         String gaps = String.join(" ", run.logs().gaps());
         assertTrue(gaps.contains("Reseat doesn’t read the logs of performance standbys"), gaps);
+        assertFalse(gaps.contains("missing"), gaps);
     }
 
     @Test
