@@ -52,6 +52,7 @@ public final class SidePanel extends StackPane {
     private final ObjectProperty<Optional<ReloadPlan>> hidden =
             new SimpleObjectProperty<>(Optional.empty());
     private final Node usual;
+    private final ObservableValue<Double> covered;
     private boolean narrow;
     private boolean brought;
     private double scale = 1;
@@ -63,18 +64,20 @@ public final class SidePanel extends StackPane {
     /// True if the panel was hidden at the first click of a double click.
     private boolean hiddenAtClick;
 
-    /// @param screen the content beside or below the panel
-    /// @param column holds the screen and the notices below it
+    /// @param screen the content beside or below the panel, with its notices
     /// @param usual the content while no item is open
     /// @param preferences stores the width
-    SidePanel(StackPane screen, Node column, Node usual, Preferences preferences) {
+    SidePanel(StackPane screen, Node usual, Preferences preferences) {
         this.usual = usual;
         this.screen = screen;
         this.preferences = preferences;
         this.width = preferences.read(NAME).map(SidePanel::pixels).orElse(USUAL_WIDTH);
+        this.covered =
+                Bindings.createObjectBinding(
+                        () -> floats() ? getWidth() : 0, screen.getChildren(), widthProperty());
         getStyleClass().add("panel");
         getChildren().setAll(usual);
-        split = new MasterDetailPane(Side.RIGHT, column, this, true);
+        split = new MasterDetailPane(Side.RIGHT, screen, this, true);
         split.setAnimated(false);
         split.setFocusTraversable(false);
         split.setMinWidth(0);
@@ -252,6 +255,11 @@ public final class SidePanel extends StackPane {
                 getChildren(),
                 screen.getChildren(),
                 split.showDetailNodeProperty());
+    }
+
+    /// The pixels at the right of the screen over which the panel floats.
+    ObservableValue<Double> coveredWidth() {
+        return covered;
     }
 
     private boolean beside() {

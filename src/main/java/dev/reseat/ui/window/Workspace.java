@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import javafx.beans.value.ObservableDoubleValue;
 import javafx.event.ActionEvent;
+import javafx.geometry.Insets;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.input.KeyCode;
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 final class Workspace extends StackPane {
     /// Below this width, the side panel floats over the screen. In pixels at the default text size.
     private static final double NARROW = 1100;
+
+    /// The least width of a notice beside the floating panel, as a share of the panel's.
+    private static final double LEAST_NOTICE = 0.75;
 
     private final WindowModel model;
     private final ObservableDoubleValue width;
@@ -47,9 +51,8 @@ final class Workspace extends StackPane {
         this.width = width;
         this.screens = new Screens(model, reload);
         this.popovers = new Popovers(model, commands, () -> page().focusContent());
-        StackPane content =
-                new StackPane(new NotificationView(screens, model.services().notifications()));
-        screen.setCenter(content);
+        screen.setCenter(new NotificationView(screens, model.services().notifications()));
+        StackPane content = new StackPane(screen);
         // before a floating panel hides itself, and takes the focus along
         content.addEventHandler(
                 KeyEvent.KEY_PRESSED,
@@ -58,7 +61,9 @@ final class Workspace extends StackPane {
                         returnKeyboard();
                     }
                 });
-        this.panel = new SidePanel(content, screen, reload.panel(), model.services().remembered());
+        this.panel = new SidePanel(content, reload.panel(), model.services().remembered());
+        panel.coveredWidth().subscribe(this::placeNotices);
+        screen.widthProperty().subscribe(this::placeNotices);
         this.header =
                 new HeaderView(
                         model,
@@ -179,6 +184,17 @@ final class Workspace extends StackPane {
     /// @param notices null for none
     void showBelowScreen(@Nullable Node notices) {
         screen.setBottom(notices);
+        placeNotices();
+    }
+
+    /// Keeps the notices beside a floating panel, so that they don't lift its buttons. Without room, the panel covers them.
+    private void placeNotices() {
+        Node notices = screen.getBottom();
+        if (notices != null) {
+            double covered = panel.coveredWidth().getValue();
+            boolean room = screen.getWidth() - covered >= covered * LEAST_NOTICE;
+            BorderPane.setMargin(notices, new Insets(0, room ? covered : 0, 0, 0));
+        }
     }
 
     void tick() {

@@ -13,20 +13,25 @@ import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.session.DetachedRun;
 import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.state.BackgroundRuns;
+import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.window.fixtures.Events;
 import dev.reseat.ui.window.fixtures.Headless;
+import dev.reseat.ui.window.fixtures.LedgerSample;
 import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.List;
+import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.TextField;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Headless
@@ -72,6 +77,28 @@ class BannersTest {
             }
             assertTrue(shown(window).getFirst().startsWith("The catalog can’t be read"));
         });
+    }
+
+    @Test
+    @Tag("layout")
+    void aMessageStandsBesideAFloatingPanelAndDoesNotLiftItsButtons() {
+        Toolkit.run(() -> {
+            SampleWindow window = SampleWindow.connected();
+            window.shown(900, 640);
+            window.open(new DetailsTarget.OfMount(MountPath.auth("corp")));
+            Bounds before = place(window, "#details-footer");
+
+            window.cluster.name(NODE);
+            window.model.refresh();
+
+            assertEquals(before, place(window, "#details-footer"));
+            assertTrue(place(window, ".banners .banner").getMaxX() <= before.getMinX());
+        });
+    }
+
+    private static Bounds place(SampleWindow window, String selector) {
+        Node node = LedgerSample.settled(window).lookup(selector);
+        return node.localToScene(node.getLayoutBounds());
     }
 
     @Test

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 /// The interactive state of the board, without drawing: expanded groups, scroll position, focused and hovered element. FX thread
 /// only.
 public final class BoardState {
+    /// The height of the notices below the board, in layout units. When they leave, a board at its end keeps this much space empty.
+    private static final double NOTICES = 160;
+
     private final BoardModel model;
     private final Runnable changed;
     private final ExpandedGroups opened = new ExpandedGroups();
@@ -83,15 +86,21 @@ public final class BoardState {
 
     /// Creates a new layout for changed content. Keeps the scroll position.
     public void renew() {
-        scrolled = scrolled.kept(plan(), height);
+        renew(NOTICES);
+    }
+
+    private void renew(double gap) {
+        scrolled = scrolled.kept(plan(), height, gap);
         changed.run();
     }
 
     /// Creates a new layout for a visible height in layout units and new card widths.
     public void resize(double newHeight, CardWidths newWidths) {
+        // other widths move the cards anyway
+        double gap = newWidths.equals(widths) ? NOTICES : 0;
         height = newHeight;
         widths = newWidths;
-        renew();
+        renew(gap);
     }
 
     public CardWidths widths() {

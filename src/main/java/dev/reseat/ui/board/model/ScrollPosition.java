@@ -16,7 +16,7 @@ public record ScrollPosition(BoardPlan plan, double height, double offset, List<
     private static final double MARGIN = 8;
 
     public ScrollPosition {
-        offset = Math.clamp(offset, 0, range(plan, height));
+        offset = Math.clamp(offset, 0, range(plan, height, held));
     }
 
     public ScrollPosition(BoardPlan plan, double height, double offset) {
@@ -24,12 +24,21 @@ public record ScrollPosition(BoardPlan plan, double height, double offset, List<
     }
 
     /// Returns the position in another layout. Each column stays where it is, as far as it is long enough.
-    ScrollPosition kept(BoardPlan newPlan, double newHeight) {
+    ///
+    /// @param gap the empty space that may open below a column that is as long as before
+    ScrollPosition kept(BoardPlan newPlan, double newHeight, double gap) {
         List<Double> ups = new ArrayList<>();
         for (int i = 0; i < plan.lanes().size(); i++) {
-            ups.add(Math.min(of(plan.lanes().get(i)), range(newPlan.lanes().get(i), newHeight)));
+            BoardColumn before = plan.lanes().get(i);
+            BoardColumn lane = newPlan.lanes().get(i);
+            double below = lane.height() == before.height() ? gap : 0;
+            ups.add(Math.min(of(before), range(lane, newHeight - below)));
         }
         return new ScrollPosition(newPlan, newHeight, Collections.max(ups), List.copyOf(ups));
+    }
+
+    private static double range(BoardPlan plan, double height, List<Double> held) {
+        return held.stream().reduce(range(plan, height), Math::max);
     }
 
     private static double range(BoardPlan plan, double height) {
@@ -41,7 +50,7 @@ public record ScrollPosition(BoardPlan plan, double height, double offset, List<
     }
 
     public double range() {
-        return range(plan, height);
+        return range(plan, height, held);
     }
 
     /// Returns how far a column is moved up.
@@ -59,7 +68,7 @@ public record ScrollPosition(BoardPlan plan, double height, double offset, List<
     /// Returns the position at which a column is moved up by a distance, as far as possible.
     private ScrollPosition at(BoardColumn lane, double up) {
         double own = range(lane, height);
-        return own == 0 ? this : at(up * range() / own);
+        return own == 0 ? this : at(up * range(plan, height) / own);
     }
 
     /// Returns the closest position at which an element is completely visible.

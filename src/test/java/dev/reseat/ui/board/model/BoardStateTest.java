@@ -23,6 +23,7 @@ import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +49,21 @@ class BoardStateTest {
         assertEquals(before, scrolled(board));
         board.resize(400, board.widths());
         assertEquals(before, scrolled(board));
+    }
+
+    @Test
+    void aBoardAtItsEndStaysWhenANoticeLeavesUntilTheUserScrolls() {
+        BoardState board = Boards.of(SampleCluster.full());
+        board.resize(344, board.widths());
+        board.scroll(board.scrolled().range());
+        List<Double> before = scrolled(board);
+
+        board.resize(400, board.widths());
+        board.renew();
+        assertEquals(before, scrolled(board));
+
+        board.scroll(-1);
+        assertEquals(Collections.max(before) - 56, board.scrolled().range());
     }
 
     private static List<Double> scrolled(BoardState board) {
