@@ -56,6 +56,7 @@ import javafx.stage.WindowEvent;
 /// the network, the journal or a practice server.
 final class App implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(App.class.getName());
+    private static final String DARK_DESKTOP = "dark-desktop";
 
     private final Deque<AutoCloseable> closeables = new ArrayDeque<>();
     private final PreferencesFile settingsFile;
@@ -252,11 +253,7 @@ final class App implements AutoCloseable {
                     if (focused && windows.remove(owner)) {
                         windows.add(owner);
                         refreshOffer(this::offerAll);
-                        threads.ask(
-                                gnome::prefersDark,
-                                dark ->
-                                        windows.forEach(
-                                                w -> w.model().darkDesktopProperty().set(dark)));
+                        threads.ask(gnome::prefersDark, this::followDesktop);
                     }
                 });
         Stream.of(
@@ -326,6 +323,19 @@ final class App implements AutoCloseable {
         Settings current = Settings.of(settingsFile.all());
         model.themeProperty().set(Theme.valueOf(current.theme()));
         model.textPercentProperty().set(current.textPercent());
+        model.darkDesktopProperty().set(desktopWasDark());
+    }
+
+    /// Stores GNOME's answer for the first frame of the next start, which can't wait for it.
+    private void followDesktop(boolean dark) {
+        windows.forEach(window -> window.model().darkDesktopProperty().set(dark));
+        if (dark != desktopWasDark()) {
+            looks.keep(DARK_DESKTOP, Boolean.toString(dark));
+        }
+    }
+
+    private boolean desktopWasDark() {
+        return looks.read(DARK_DESKTOP).map(Boolean::parseBoolean).orElse(false);
     }
 
     /// Brings a window to the front, because another start has handed its request over. Call it on the window's thread.

@@ -348,12 +348,12 @@ public final class WindowModel {
         return screen;
     }
 
-    /// The color theme. The application stores it.
     /// True if the desktop asks for dark windows in a way that the toolkit doesn't see.
     public BooleanProperty darkDesktopProperty() {
         return darkDesktop;
     }
 
+    /// The color theme. The application stores it.
     public ObjectProperty<Theme> themeProperty() {
         return theme;
     }
