@@ -152,24 +152,26 @@ record CardContent(boolean dense, boolean byNamespace, NodeNames names, CardLine
             all.add(below.state(said, brief));
             all.add(below.withBadge(BLANK, version, word));
         } else if (state.isPresent()) {
-            all.add(stateAndVersion(below, said, brief, List.of(version, Pill.of(card.badge()))));
+            List<String> states = List.of(said.text(), brief, briefest(card, status));
+            all.add(stateAndVersion(below, said, states, List.of(version, Pill.of(card.badge()))));
         } else {
             all.add(below.withBadge(below.before(version, said), version, word));
         }
         return all;
     }
 
-    /// Returns the fullest texts that fit side by side. If none do, the state matters more than the version.
+    /// Returns the fullest texts that fit side by side. If none do, the version loses its end.
     private static CardLine stateAndVersion(
-            CardLines room, CardLine state, String brief, List<Pill> versions) {
-        for (CardLine said : List.of(state, state.withText(brief))) {
+            CardLines room, CardLine line, List<String> states, List<Pill> versions) {
+        for (String state : states) {
             for (Pill version : versions) {
-                if (room.fits(said, version)) {
-                    return said.with(List.of(version));
+                if (room.fits(line.withText(state), version)) {
+                    return line.withText(state).with(List.of(version));
                 }
             }
         }
-        return room.state(state, brief);
+        Pill version = versions.getLast();
+        return room.withBadge(room.state(line.withText(states.getLast())), version, version.text());
     }
 
     /// One line has room for the state or the version.
@@ -183,6 +185,13 @@ record CardContent(boolean dense, boolean byNamespace, NodeNames names, CardLine
         return status.run().isPresent()
                 ? status.brief()
                 : card.trouble().badge(0).map(BadgeText::word).orElse("");
+    }
+
+    /// Counts the mounts that need a reload as the row of a group does: `▲ 37`.
+    private static String briefest(PluginCard card, CardStatus status) {
+        return status.run().isPresent() || card.trouble().serious()
+                ? brief(card, status)
+                : card.trouble().brief().map(BadgeText::word).orElse("");
     }
 
     private static BoardColor color(BadgeText text) {

@@ -30,6 +30,7 @@ import javafx.animation.Animation;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.beans.value.ObservableValue;
+import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Button;
@@ -49,6 +50,9 @@ public final class RunPage extends VBox {
 
     /// Limits the lines of nodes. One more node takes no more room than the line that would count it.
     private static final int NODES = 6;
+
+    /// The list of mounts has states in place of versions.
+    private static final PseudoClass STATES = PseudoClass.getPseudoClass("states");
 
     private final ReloadModel model;
     private final OpenedRun opened;
@@ -204,6 +208,7 @@ public final class RunPage extends VBox {
             headline.requestFocus();
         }
         offers.show(page.offers(), shown.names());
+        mounts.pseudoClassStateChanged(STATES, !shown.view().reloaded());
         mounts.show(RunRows.of(shown));
         Visibility.show(mounts, !mounts.getItems().isEmpty());
         details.summary(page.summary());

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
+import dev.reseat.fakes.LargeCluster;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.TroubledCluster;
@@ -116,6 +117,27 @@ class BoardTextsTest {
         snapshots.publish(TroubledCluster.snapshot());
 
         assertEquals(calm, lineCounts(board));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1200, 37 of 412 need reload", "798, ▲ 37"})
+    void aLongStateLeavesThePluginItsVersion(double width, String state) {
+        BoardState board = Boards.of(LargeCluster.of(14_000));
+        board.resize(
+                600,
+                new CardWidths(Columns.of(width, 1), (face, text) -> text.length() * size(face)));
+        Element plugin =
+                board.scrolled()
+                        .plan()
+                        .plugins()
+                        .slots()
+                        .map(BoardColumn.Slot::element)
+                        .filter(e -> e.label().equals("corp-sso"))
+                        .findFirst()
+                        .orElseThrow();
+
+        assertEquals(
+                bare(state) + " 2versions↑", said(List.of(board.card(plugin).lines().getLast())));
     }
 
     private static Map<Object, Integer> lineCounts(BoardState board) {
