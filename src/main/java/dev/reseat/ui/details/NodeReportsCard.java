@@ -8,6 +8,7 @@ import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.NodeReport;
 import dev.reseat.vault.snapshot.NodeReport.Said;
@@ -138,6 +139,11 @@ final class NodeReportsCard {
         Optional<PluginBuild> runs = report.running();
         if (runs.isPresent()) {
             State state = running(runs.get());
+            if (state.tone() == Tone.SUCCESS
+                    && mount.assessed().state() instanceof MountState.LastReloadFailed) {
+                // a plugin that couldn't initialize shows the right build too
+                return new State(Tone.NEUTRAL, state.text());
+            }
             boolean open =
                     mount.unanswered()
                             .filter(u -> u.everywhere() || u.nodes().contains(report.node().name()))
