@@ -18,6 +18,7 @@ record Judgement(List<String> disagreements, Set<Limit> limits) {
         new EvidenceRules(played).problems().forEach(p -> all.add("evidence: " + p));
         played.forgotten().forEach(p -> all.add("memory: " + p));
         new PredictionRules(played).problems().forEach(p -> all.add("prediction: " + p));
+        Prelude.problems(played).forEach(p -> all.add("reach: " + p));
         played.advice().problems().forEach(p -> all.add("advice: " + p));
         return new Judgement(all, limits);
     }

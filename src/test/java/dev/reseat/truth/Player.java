@@ -103,6 +103,7 @@ final class Player {
         try {
             laboratory.prepare(scenario);
             Trouble.beforeThePlan(laboratory, scenario);
+            Prelude.of(scenario).happen(laboratory);
         } catch (RuntimeException | AssertionError e) {
             laboratory.wearsOut();
             throw new Disturbed(e);
@@ -316,7 +317,7 @@ final class Player {
                                         .map(i -> scenario.mounts().get(i).path() + "/")
                                         .map(MountPath::new)
                                         .toList());
-        ClusterSnapshot snapshot = operator.read();
+        ClusterSnapshot snapshot = operator.readAllNodes();
         Scope scope =
                 scenario.reach()
                         .scope(
@@ -330,7 +331,8 @@ final class Player {
                         scenario.pace(),
                         scope.nodes(List.of(), snapshot),
                         null);
-        return operator.plan(scenario.move() ? Plans.moving(choice, LabPlugin.NEW) : choice);
+        return Prelude.of(scenario)
+                .plan(operator, scenario.move() ? Plans.moving(choice, LabPlugin.NEW) : choice);
     }
 
     private Truth settled() {

@@ -67,9 +67,10 @@ record Scenario(
     /// Derives a scenario for a product. Every draw happens in a fixed order, whatever the cluster does.
     static Scenario of(long seed, Product product) {
         Scenario drawn = of(seed);
-        return (product == Product.VAULT ? drawn.forVault() : drawn)
-                .varied(product)
-                .hidden(product);
+        return Prelude.instead(
+                (product == Product.VAULT ? drawn.forVault() : drawn)
+                        .varied(product)
+                        .hidden(product));
     }
 
     /// Gives three of nine seeds a fault that no probe shows at once, two others two faults, and one a fault of all standbys.
@@ -407,6 +408,6 @@ record Scenario(
                         rebuilt < 0 ? "" : ", one rebuilt",
                         migrates() ? ", migrates" : "",
                         hasClient() ? ", client" : "",
-                        Distance.of(seed).label());
+                        Distance.of(seed).label() + Prelude.of(this).label());
     }
 }

@@ -59,7 +59,7 @@ class AtStakePicturesTest {
                 picture(
                         "stranded-neighbor",
                         AtStakePicturesTest::stranded,
-                        "Move them along",
+                        "Move all together",
                         "Reload anyway"),
                 small(
                         "stranded-moved-along",

@@ -1,6 +1,7 @@
 package dev.reseat.ui.reload.leave;
 
 import dev.reseat.reload.Check;
+import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.session.Connection;
@@ -57,8 +58,11 @@ public final class KeepTokenModel {
         ReloadState state = reload.stateProperty().get();
         Optional<ReloadRun> run =
                 state.run().map(view -> view.run()).filter(r -> on.reaches(r.plan()));
-        if (state.underWay()
-                && run.filter(r -> r.plan().says(Check.Code.OWN_SIGN_IN)).isPresent()) {
+        Optional<ReloadPlan> plan =
+                state instanceof ReloadState.Starting s
+                        ? Optional.of(s.plan())
+                        : run.map(ReloadRun::plan);
+        if (state.underWay() && plan.filter(p -> p.says(Check.Code.OWN_SIGN_IN)).isPresent()) {
             return Optional.of(
                     new Question(Messages.text("leave.token.restarts"), Optional.empty()));
         }
