@@ -185,6 +185,11 @@ final class ChangeWorkflow {
         return "Use: --namespace " + call.quoted(ShellCommand.word(namespace));
     }
 
+    /// Prints the steps for what needs attention. Blocks.
+    void printAdvice() {
+        NextCommands.printAll(call, where, session, now);
+    }
+
     /// Ends a command that has nothing to do.
     int nothing(String why) {
         out.say(leavesConcerns ? Tone.WARNING : Tone.GOOD, why);

@@ -56,7 +56,7 @@ public final class Commands {
             try {
                 return exitCode(command, command.run(call), environment);
             } catch (CommandFailure e) {
-                return output.fail(e.about(arguments));
+                return output.fail(call.explained(e.about(arguments)));
             }
         } catch (RuntimeException e) {
             System.getLogger(Commands.class.getName())

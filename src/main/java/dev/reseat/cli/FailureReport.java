@@ -1,6 +1,5 @@
 package dev.reseat.cli;
 
-import dev.reseat.cli.Output.Tone;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.advice.Repair;
 import dev.reseat.reload.adviser.StateRules;
@@ -11,7 +10,6 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,33 +17,23 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Adds to `status` the failed reloads that the history knows, and the commands that clear them.
+/// Adds to `status` the failed reloads that the history knows. The document also names the reload that would clear each.
 record FailureReport(Invocation call, ClusterOptions where, Connection on, Assessment now) {
-    /// Limits the notes, and the mounts of a printed command. The document has all.
+    /// Limits the notes. The document has all.
     private static final int LISTED = 20;
-
-    /// The mounts that one command can reload.
-    /// @param run the one to retry, because a reload of an engine would also reopen the connections that work; empty to
-    ///     reload the mounts
-    private record Group(Namespace namespace, List<String> nodes, String run) {}
 
     void print() {
         Output out = call.output();
         Namespace here = now.snapshot().namespace();
         ArrayNode listed = out.document().putArray("failedReloads");
-        Map<Group, List<MountLocation>> groups = new LinkedHashMap<>();
+
         List<String> notes = new ArrayList<>();
         for (boolean recent : List.of(true, false)) {
             byMount(recent ? now.failures().standing() : now.failures().old())
                     .forEach((mount, failures) -> {
-                        Group group = group(failures);
-                        ShellCommand command = clearing(group, List.of(mount));
+                        ShellCommand command = clearing(failures);
                         failures.forEach(f -> describe(listed.addObject(), f, recent, command));
-                        boolean isHere = mount.namespace().equals(here);
-                        if (recent && !(isHere && isTainted(mount))) {
-                            groups.computeIfAbsent(group, _ -> new ArrayList<>()).add(mount);
-                        }
-                        if (!recent || !isHere) {
+                        if (!recent || !mount.namespace().equals(here)) {
                             String caveat =
                                     recent
                                             ? ""
@@ -56,28 +44,6 @@ record FailureReport(Invocation call, ClusterOptions where, Connection on, Asses
                     });
         }
         notes.stream().limit(LISTED).forEach(out::note);
-        if (!groups.isEmpty()) {
-            out.say(Tone.STRONG, "To clear a failed reload, remove its cause, then reload:");
-            groups.forEach((group, mounts) ->
-                    out.say("  " + clearing(group, mounts.stream().limit(LISTED).toList()).text()));
-            out.say("");
-        }
-    }
-
-    private Group group(List<FailedReload> failures) {
-        FailedReload newest = failures.getFirst();
-        Namespace namespace = newest.mount().namespace();
-        if (!newest.ofConnection()) {
-            return new Group(namespace, StateRules.clearingNodes(now, failures), "");
-        }
-        return new Group(
-                namespace,
-                List.of(),
-                Repair.retryKeepsSettings(newest, now) ? RunText.id(new RunId(newest.run())) : "");
-    }
-
-    private boolean isTainted(MountLocation mount) {
-        return now.mount(mount.path()).filter(Assessment.Assessed::tainted).isPresent();
     }
 
     private static Map<MountLocation, List<FailedReload>> byMount(List<FailedReload> failures) {
@@ -87,19 +53,21 @@ record FailureReport(Invocation call, ClusterOptions where, Connection on, Asses
                                 FailedReload::mount, TreeMap::new, Collectors.toList()));
     }
 
-    private ShellCommand clearing(Group group, List<MountLocation> mounts) {
+    /// Retries the run of a connection, because a reload of its engine would also reopen those that work.
+    private ShellCommand clearing(List<FailedReload> failures) {
+        FailedReload newest = failures.getFirst();
         ShellCommand command = call.command("reload");
-        if (group.run().isEmpty()) {
-            mounts.forEach(m -> command.option("--mount", m.path()));
+        if (newest.ofConnection() && Repair.retryKeepsSettings(newest, now)) {
+            command.option("--retry", RunText.id(new RunId(newest.run())));
         } else {
-            command.option("--retry", group.run());
+            command.option("--mount", newest.mount().path());
         }
-        group.nodes().forEach(node -> command.option("--node", node));
+        if (!newest.ofConnection()) {
+            StateRules.clearingNodes(now, failures).forEach(node -> command.option("--node", node));
+        }
+        Namespace namespace = newest.mount().namespace();
         where.repeatIn(
-                command,
-                group.namespace().equals(now.snapshot().namespace())
-                        ? on
-                        : on.in(group.namespace()));
+                command, namespace.equals(now.snapshot().namespace()) ? on : on.in(namespace));
         return command;
     }
 

@@ -58,6 +58,8 @@ final class Invocation implements AutoCloseable {
     private volatile boolean changes;
     private Optional<CommandEnvironment.PracticeServer> practice = Optional.empty();
 
+    private Optional<Session> connected = Optional.empty();
+
     /// Adds cluster and namespace to a command, once they are known.
     private Consumer<ShellCommand> target = _ -> {};
 
@@ -222,6 +224,8 @@ final class Invocation implements AutoCloseable {
         Session session =
                 Session.open(
                         connection, runs, InstantSource.system(), new SavedTestReads(memory)::of);
+        connected = Optional.of(session);
+        output.endWith(() -> tokenEnded().orElse(""));
         runs.awaitConnected();
         temporaryMounts.all().stream()
                 .filter(m -> m.isOn(connection.address(), connection.cluster()))
@@ -230,6 +234,19 @@ final class Invocation implements AutoCloseable {
                                 "A rehearsal has left the mount %s. The window and the next command that changes this cluster remove it."
                                         .formatted(m.name())));
         return session;
+    }
+
+    private Optional<String> tokenEnded() {
+        return connected
+                .flatMap(Session::tokenRefused)
+                .map(why -> "The server no longer accepts this token. " + why.advice());
+    }
+
+    /// Names the token instead, if the server has stopped accepting it. Nothing that was read with it explains a failure then.
+    CommandFailure explained(CommandFailure failure) {
+        return tokenEnded()
+                .map(why -> new CommandFailure(CommandFailure.Code.NOT_CONNECTED, why))
+                .orElse(failure);
     }
 
     private Connection signIn(ClusterOptions where, TextStore memory) throws CommandFailure {

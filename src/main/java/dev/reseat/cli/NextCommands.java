@@ -9,18 +9,28 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.advice.FollowUp;
+import dev.reseat.reload.advice.NextConnectionMove;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.NextStep.Kind;
+import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.adviser.ConnectionRules;
 import dev.reseat.reload.adviser.ManualStep;
+import dev.reseat.reload.adviser.MountAdvice;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.session.CheckedRun;
 import dev.reseat.session.ChoiceBuilder;
+import dev.reseat.session.Connection;
+import dev.reseat.session.DueReloads;
 import dev.reseat.session.Scope;
 import dev.reseat.session.Session;
+import dev.reseat.text.Plurals;
 import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -30,16 +40,22 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Prints what can follow a run as commands, the recommended one first.
+/// Prints the next steps as commands, the recommended one first.
+///
+/// @param afterRun true if the command has just printed the run of these steps
 record NextCommands(
         Invocation call,
         ApprovalOptions approval,
         boolean rehearse,
         Optional<Pace> pace,
-        CheckedRun after,
-        NextSteps steps,
+        Assessment now,
+        MountAdvice advice,
+        boolean afterRun,
         Optional<OtherNodeAddress> detour,
         BiConsumer<ShellCommand, Namespace> aimAt) {
+
+    /// Limits the mounts of a command that no run has chosen. The next `status` names the others.
+    private static final int LISTED = 50;
 
     private record Next(
             String kind,
@@ -58,23 +74,52 @@ record NextCommands(
         }
     }
 
-    /// Plans the steps. They keep the pace and the rehearsal of the move that they finish. Blocks.
+    /// Plans the steps after a run. Blocks.
     static NextCommands of(
             Invocation call,
             ClusterOptions where,
             ApprovalOptions approval,
             Session session,
             CheckedRun after) {
+        return of(
+                call,
+                where,
+                approval,
+                session.connection(),
+                after.now(),
+                after.advice(session),
+                true);
+    }
+
+    /// The steps keep the pace and the rehearsal of the move that they finish.
+    private static NextCommands of(
+            Invocation call,
+            ClusterOptions where,
+            ApprovalOptions approval,
+            Connection on,
+            Assessment now,
+            MountAdvice advice,
+            boolean afterRun) {
         return new NextCommands(
                 call,
                 approval,
-                after.series().rehearsed(),
-                after.series().pace().filter(p -> p != ChoiceBuilder.USUAL_PACE),
-                after,
-                after.next(session),
-                OtherNodeAddress.of(call, where, session.connection(), after.now().snapshot()),
-                (command, namespace) ->
-                        where.repeatIn(command, session.connection().in(namespace)));
+                advice.series().filter(RunSeries::rehearsed).isPresent(),
+                advice.series().flatMap(RunSeries::pace).filter(p -> p != ChoiceBuilder.USUAL_PACE),
+                now,
+                advice,
+                afterRun,
+                OtherNodeAddress.of(call, where, on, now.snapshot()),
+                (command, namespace) -> where.repeatIn(command, on.in(namespace)));
+    }
+
+    /// Prints the steps for all that needs attention in this namespace. Blocks.
+    static void printAll(Invocation call, ClusterOptions where, Session session, Assessment now) {
+        call.output().document().putArray("next");
+        for (MountAdvice advice : session.advice(now, where.connection == null)) {
+            of(call, where, new ApprovalOptions(), session.connection(), now, advice, false)
+                    .print(false);
+            call.output().say("");
+        }
     }
 
     /// Returns a copy with the options that the user has given to the last command.
@@ -84,18 +129,35 @@ record NextCommands(
                 approval,
                 rehearse || rehearsal,
                 asked.or(() -> pace),
-                after,
-                steps,
+                now,
+                advice,
+                afterRun,
                 detour,
                 aimAt);
     }
 
     /// Prints the way back instead of a repair that a check has stopped. Prints nothing if there is none.
     void printWayBack() {
-        steps.givenUp()
+        steps().givenUp()
+                .map(back ->
+                        new MountAdvice(advice.mounts(), advice.series(), advice.possible(), back))
                 .ifPresent(back ->
-                        new NextCommands(call, approval, rehearse, pace, after, back, detour, aimAt)
+                        new NextCommands(
+                                        call, approval, rehearse, pace, now, back, afterRun, detour,
+                                        aimAt)
                                 .print(false));
+    }
+
+    private NextSteps steps() {
+        return advice.steps();
+    }
+
+    private Optional<ReloadRun> run() {
+        return advice.series().map(RunSeries::last);
+    }
+
+    private String runId() {
+        return RunText.id(run().orElseThrow().plan().id());
     }
 
     /// Names the version that a way back returns to, as `back --to` takes it.
@@ -108,25 +170,31 @@ record NextCommands(
     /// @param done true if the run itself has left nothing to do; then only what an earlier one has left is printed
     void print(boolean done) {
         if (done
-                && (steps.best() instanceof Recommendation.Nothing
-                        || steps.best() instanceof Recommendation.Later)) {
+                && (steps().best() instanceof Recommendation.Nothing
+                        || steps().best() instanceof Recommendation.Later)) {
             return;
         }
-        List<Next> all = new ArrayList<>(steps.offers().stream().map(this::next).toList());
-        if (steps.recommended().isEmpty()) {
+        List<Next> all = new ArrayList<>(steps().offers().stream().map(this::next).toList());
+        if (steps().recommended().isEmpty()) {
             all.addFirst(
                     new Next(
                             "CHECK",
                             "See how the cluster is now",
                             call.statusCheck(),
                             true,
-                            steps.beforeCheck()));
+                            steps().beforeCheck()));
         }
         detour.ifPresent(way -> all.replaceAll(next -> next.through(way)));
         Output out = call.output();
-        ArrayNode listed = out.document().putArray("next");
-        out.say("");
-        steps.notes().forEach(out::say);
+        ArrayNode listed = out.document().withArrayProperty("next");
+        if (afterRun) {
+            out.say("");
+        } else if (!advice.mounts().isEmpty()) {
+            out.say(
+                    Tone.STRONG,
+                    "For " + Plurals.some(advice.mounts().stream().map(MountPath::value).toList()));
+        }
+        steps().notes().forEach(out::say);
         printFirst(all.getFirst().before(), out);
         for (Next next : all) {
             out.say(
@@ -151,7 +219,7 @@ record NextCommands(
             }
         }
         printRest(out);
-        if (call.practice().isPresent()) {
+        if (afterRun && call.practice().isPresent()) {
             out.say("This practice cluster ends now. To take these steps, practice in the window.");
         }
     }
@@ -159,13 +227,10 @@ record NextCommands(
     /// Prints the command for the rest of a move that can't be sent now, so that the advice doesn't end at the check. It has no
     /// plan yet, so it lacks `--yes`.
     private void printRest(Output out) {
-        if (steps.best() instanceof Recommendation.Check
-                && steps.of(Kind.CONTINUE).isEmpty()
-                && after.possible().stream().anyMatch(s -> s.kind() == Kind.CONTINUE)) {
-            ShellCommand rest =
-                    call.withTarget(
-                            call.command(
-                                    "reload", "--continue", RunText.id(after.run().plan().id())));
+        if (steps().best() instanceof Recommendation.Check
+                && steps().of(Kind.CONTINUE).isEmpty()
+                && advice.possible().stream().anyMatch(s -> s.kind() == Kind.CONTINUE)) {
+            ShellCommand rest = call.withTarget(call.command("reload", "--continue", runId()));
             detour.ifPresent(way -> way.apply(rest));
             out.say("If all is well then, this plans the rest:");
             out.say("  " + paced(rest).text());
@@ -192,7 +257,10 @@ record NextCommands(
 
     /// Leaves out the advice that stands below the server's message already.
     private void printFirst(List<ManualStep> acts, Output out) {
-        List<String> said = RunText.advice(after.run(), after.now().snapshot().catalog().known());
+        List<String> said =
+                afterRun
+                        ? RunText.advice(run().orElseThrow(), now.snapshot().catalog().known())
+                        : List.of();
         List<ManualStep> open = acts.stream().filter(a -> !said.contains(a.text())).toList();
         if (!open.isEmpty()) {
             out.say(Tone.STRONG, "First, outside Reseat:");
@@ -205,92 +273,149 @@ record NextCommands(
 
     private Next next(NextSteps.Offer offer) {
         Kind kind = offer.kind();
-        ReloadChoice choice = ChoiceBuilder.of(offer.step(), ChoiceBuilder.USUAL_PACE);
-        NextStep step = offer.step() instanceof NextStep reload ? reload : null;
-        String run = RunText.id(after.run().plan().id());
-        // A retry of the run could name other mounts than the engines whose connections open again.
-        Kind form = step != null && ConnectionRules.proposed(step, after.run()) ? Kind.HEAL : kind;
         ShellCommand command =
-                switch (form) {
-                    case HEAL -> call.command("reload");
-                    case STEP_DOWN -> call.command("reload", "--step-down");
-                    case RETRY -> call.command("reload", "--retry", run);
-                    case CONTINUE -> call.command("reload", "--continue", run);
-                    case GO_BACK ->
-                            call.command("back", run)
-                                    .option("--to", waysBack() > 1 ? version(choice) : null);
-                };
-        if (step != null && form == Kind.HEAL) {
-            step.mounts().forEach(m -> command.option("--mount", m));
-            command.option(
-                    "--scope",
-                    nodes(step, form).isEmpty() ? EnumOptions.of(Scope.of(choice)) : null);
-        }
-        call.withTarget(command);
-        if (step != null) {
-            nodes(step, form).forEach(n -> command.option("--node", n.listedName()));
-        }
-        if (form == Kind.RETRY || form == Kind.CONTINUE) {
-            paced(command);
-        }
-        boolean despiteReports = kind == Kind.CONTINUE && after.run().reports().unconfirmed();
+                namesRun(offer.step())
+                        ? ofRun(offer.step())
+                        : ofMounts((NextStep) offer.step(), steps().recommends(offer));
+        boolean despiteReports =
+                kind == Kind.CONTINUE && run().filter(r -> r.reports().unconfirmed()).isPresent();
         if (despiteReports) {
             command.option("--accept", Check.Code.UNSEEN_NODES.name());
         }
         approval.repeatIn(command);
-        String purpose =
-                switch (kind) {
-                    case HEAL -> healing(offer);
-                    case STEP_DOWN -> "Make another node active, so that the mounts can save again";
-                    case RETRY ->
-                            offer.before().isEmpty()
-                                    ? "Reload again what hasn’t succeeded"
-                                    : "Remove the cause, then try again what failed";
-                    case CONTINUE ->
-                            steps.of(Kind.HEAL).isEmpty() && steps.of(Kind.RETRY).isEmpty()
-                                    ? "Continue with the rest"
-                                    : "Remove the cause, then continue with the rest";
-                    case GO_BACK ->
-                            choice.pinning() == ReloadChoice.Pinning.REMOVE
-                                    ? "Remove the pin again"
-                                    : "Go back to " + version(choice);
-                };
+        String purpose = purpose(offer);
         return new Next(
                 kind.name(),
                 despiteReports ? purpose + ", although reports are missing" : purpose,
                 command,
-                steps.recommends(offer),
+                steps().recommends(offer),
                 offer.before());
     }
 
-    private String healing(NextSteps.Offer offer) {
-        if (!Damage.of(after.run()).none()) {
-            return "Remove the cause, then reload what is down";
+    /// A retry of the run could name other mounts than the engines whose connections open again.
+    private boolean namesRun(FollowUp step) {
+        if (step instanceof NextConnectionMove) {
+            return true;
         }
-        return offer.before().isEmpty()
-                ? "Reload what may not work"
-                : "Remove the cause, then reload what may not work";
+        return List.of(Kind.RETRY, Kind.CONTINUE, Kind.GO_BACK).contains(step.kind())
+                && run().filter(run -> !ConnectionRules.proposed(step, run)).isPresent();
+    }
+
+    private ShellCommand ofRun(FollowUp step) {
+        if (step.kind() == Kind.GO_BACK) {
+            String version = version(ChoiceBuilder.of(step, ChoiceBuilder.USUAL_PACE));
+            return call.withTarget(
+                    call.command("back", runId()).option("--to", waysBack() > 1 ? version : null));
+        }
+        ShellCommand command =
+                call.withTarget(
+                        call.command(
+                                "reload",
+                                step.kind() == Kind.RETRY ? "--retry" : "--continue",
+                                runId()));
+        if (step instanceof NextStep reload) {
+            at(reload.namedNodes(), command);
+        }
+        return paced(command);
+    }
+
+    private ShellCommand ofMounts(NextStep step, boolean recommended) {
+        if (step.kind() == Kind.STEP_DOWN) {
+            return at(step.namedNodes(), call.withTarget(call.command("reload", "--step-down")));
+        }
+        if (recommended
+                && step.mounts().size() > LISTED
+                && step.namedNodes().isEmpty()
+                && step.mounts().equals(DueReloads.mounts(now))) {
+            return call.withTarget(call.command("reload", "--due"));
+        }
+        ShellCommand command = call.command("reload");
+        step.mounts().stream()
+                .limit(afterRun ? Long.MAX_VALUE : LISTED)
+                .forEach(m -> command.option("--mount", m));
+        command.option("--to", step.version());
+        List<PlannedNode> nodes = nodes(step);
+        if (afterRun && withoutAddressed(nodes).isEmpty()) {
+            command.option(
+                    "--scope",
+                    EnumOptions.of(Scope.of(ChoiceBuilder.of(step, ChoiceBuilder.USUAL_PACE))));
+        } else if (!nodes.isEmpty() && withoutAddressed(nodes).isEmpty()) {
+            command.option("--scope", EnumOptions.of(Scope.THIS_NODE));
+        }
+        return at(nodes, call.withTarget(command));
+    }
+
+    private ShellCommand at(List<PlannedNode> nodes, ShellCommand command) {
+        withoutAddressed(nodes).forEach(n -> command.option("--node", n.listedName()));
+        return command;
+    }
+
+    private String purpose(NextSteps.Offer offer) {
+        ReloadChoice choice = ChoiceBuilder.of(offer.step(), ChoiceBuilder.USUAL_PACE);
+        return switch (offer.kind()) {
+            case HEAL -> healing(offer);
+            case DUE -> "Reload what doesn’t run its version";
+            case STEP_DOWN -> "Make another node active, so that the mounts can save again";
+            case RETRY ->
+                    offer.before().isEmpty()
+                            ? "Reload again what hasn’t succeeded"
+                            : "Remove the cause, then try again what failed";
+            case CONTINUE ->
+                    steps().of(Kind.HEAL, Kind.RETRY).isEmpty()
+                            ? "Continue with the rest"
+                            : "Remove the cause, then continue with the rest";
+            case GO_BACK -> returning(choice);
+        };
+    }
+
+    private String returning(ReloadChoice choice) {
+        if (choice.pinning() == ReloadChoice.Pinning.REMOVE) {
+            return "Remove the pin again";
+        }
+        return (run().isPresent() ? "Go back to " : "Move to ") + version(choice);
+    }
+
+    private String healing(NextSteps.Offer offer) {
+        boolean down =
+                afterRun
+                        ? !Damage.of(run().orElseThrow()).none()
+                        : advice.mounts().stream()
+                                .flatMap(m -> now.mount(m).stream())
+                                .anyMatch(Assessed::down);
+        String what = down ? "what is down" : "what may not work";
+        boolean hasCause =
+                offer.before().stream().anyMatch(m -> m.kind() == ManualStep.Kind.REMOVE_CAUSE);
+        return (hasCause || (down && afterRun) ? "Remove the cause, then reload " : "Reload ")
+                + what;
     }
 
     /// Names the run's own node for a reload without nodes, because `--scope this-node` alone means the one at the address.
-    /// That is also the only way to a standby without a name.
-    private List<PlannedNode> nodes(NextStep step, Kind form) {
-        ReloadPlan plan = after.run().plan();
-        List<PlannedNode> nodes =
-                form == Kind.HEAL
-                                && step.nodes().isEmpty()
-                                && step.scope() == ReloadScope.LOCAL
-                                && !plan.followsActive()
-                        ? plan.nodes().stream().limit(1).filter(n -> n.unseen() == null).toList()
-                        : step.namedNodes();
+    private List<PlannedNode> nodes(NextStep step) {
+        Optional<ReloadPlan> plan = run().map(ReloadRun::plan).filter(p -> !p.followsActive());
+        if (afterRun
+                && plan.isPresent()
+                && step.nodes().isEmpty()
+                && step.scope() == ReloadScope.LOCAL) {
+            return plan.get().nodes().stream().limit(1).filter(n -> n.unseen() == null).toList();
+        }
+        return step.namedNodes();
+    }
+
+    /// A standby without a name can only be reached as the node at the address.
+    private List<PlannedNode> withoutAddressed(List<PlannedNode> nodes) {
         boolean onlyByAddress =
                 nodes.size() == 1
                         && nodes.getFirst().unnamedStandby()
-                        && nodes.getFirst().asked().value().equals(plan.origin().address());
+                        && run().filter(run ->
+                                        nodes.getFirst()
+                                                .asked()
+                                                .value()
+                                                .equals(run.plan().origin().address()))
+                                .isPresent();
         return onlyByAddress ? List.of() : nodes;
     }
 
     private long waysBack() {
-        return after.possible().stream().map(FollowUp::kind).filter(Kind.GO_BACK::equals).count();
+        return advice.possible().stream().map(FollowUp::kind).filter(Kind.GO_BACK::equals).count();
     }
 }

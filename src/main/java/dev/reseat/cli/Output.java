@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -26,6 +27,8 @@ final class Output {
 
     /// Number of lines at the end of the screen that the next output replaces.
     private int drawn;
+
+    private Supplier<String> lastLine = () -> "";
 
     /// The exit code, once the command has ended.
     private OptionalInt ended = OptionalInt.empty();
@@ -167,8 +170,14 @@ final class Output {
         }
     }
 
+    /// Sets what is said last, however the command ends. An empty text says nothing.
+    synchronized void endWith(Supplier<String> line) {
+        lastLine = line;
+    }
+
     /// Prints why a command ends, and its document.
     synchronized int fail(CommandFailure failure) {
+        lastLine = () -> "";
         print(erased() + painted(Tone.PLAIN, failure.why()), true);
         document.put("code", failure.code()).put("why", failure.why());
         return end("reseat-refusal/1", failure.exitCode());
@@ -181,6 +190,7 @@ final class Output {
         if (ended.isPresent()) {
             return ended.getAsInt();
         }
+        note(lastLine.get());
         ended = OptionalInt.of(exitCode);
         if (json) {
             ObjectNode whole =

@@ -267,21 +267,29 @@ final class ReloadCommand extends Subcommand {
         Health health = new Health(now);
         health.gaps().forEach(call.output()::note);
         if (now.down() > 0) {
-            String down = Plurals.of(now.down(), "mount");
-            String check = call.statusCheck().text();
             call.output()
-                    .note("--due leaves out what is down (%s). See: %s".formatted(down, check));
+                    .note(
+                            "--due leaves out what is down (%s)."
+                                            .formatted(Plurals.of(now.down(), "mount"))
+                                    + (found.isEmpty()
+                                            ? ""
+                                            : " See: " + call.statusCheck().text()));
         }
+        boolean elsewhere = new NamespaceReport(call, where, change.connection()).print(now);
         List<Health.Concern> remaining = DueReloads.remaining(health);
         change.leaves(remaining);
-        if (found.isEmpty()) {
+        if (found.isEmpty() && remaining.isEmpty()) {
             return change.nothing(
-                    remaining.isEmpty()
-                            ? "Nothing needs a reload."
-                            : "Nothing was reloaded, but the cluster needs attention. See: "
-                                    + call.statusCheck().text());
+                    elsewhere
+                            ? "Nothing in this namespace needs a reload."
+                            : "Nothing needs a reload.");
         }
-
+        if (found.isEmpty()) {
+            change.printAdvice();
+            return change.nothing(
+                    "Nothing was reloaded, but the cluster needs attention. See: "
+                            + call.statusCheck().text());
+        }
         return reload(
                 change, new ReloadTarget.OfMounts(found.stream().sorted().toList()), wanted, speed);
     }

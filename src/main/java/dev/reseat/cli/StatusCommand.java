@@ -5,19 +5,16 @@ import dev.reseat.session.ExitCode;
 import dev.reseat.session.Health;
 import dev.reseat.session.Session;
 import dev.reseat.text.Plurals;
-import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.FailedReloads;
-import dev.reseat.vault.snapshot.MountState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -58,32 +55,28 @@ final class StatusCommand extends Subcommand {
         if (!out.json()) {
             print(status, out);
         }
-        cures(now).forEach(out::note);
+        causes(now).forEach(out::note);
         new FailureReport(call, where, session.connection(), now).print();
         health.gaps().forEach(out::note);
+        NextCommands.printAll(call, where, session, now);
+        boolean elsewhere = new NamespaceReport(call, where, session.connection()).print(now);
         health.writeWarning().ifPresent(warning -> out.say(Tone.WARNING, warning));
         List<Health.Concern> concerns = health.concerns();
-        out.say(concerns.isEmpty() ? Tone.GOOD : Tone.WARNING, summary(now, concerns));
+        out.say(concerns.isEmpty() ? Tone.GOOD : Tone.WARNING, summary(now, concerns, elsewhere));
         return out.end(
                 "reseat-status/1",
                 check && !concerns.isEmpty() ? ExitCode.ATTENTION : ExitCode.DONE);
     }
 
-    /// Explains the errors of the mounts that are down, each explanation once.
-    private static List<String> cures(Assessment now) {
+    /// Tells why mounts are down if only the history knows that, each failure once.
+    private static List<String> causes(Assessment now) {
         Map<String, List<String>> mounts = new LinkedHashMap<>();
         for (Assessment.Assessed a : now.mounts()) {
-            if (a.state() instanceof MountState.Down down && !down.tainted()) {
-                Optional<String> advice =
-                        PluginErrorGuide.explain(down.why(), now.snapshot().traits().product())
-                                .map(PluginErrorGuide.Advice::sentences);
-                now.causeOfDown(a)
-                        .map(cause -> FailedReloads.sentence(List.of(cause)))
-                        .or(() -> advice)
-                        .ifPresent(text ->
-                                mounts.computeIfAbsent(text, _ -> new ArrayList<>())
-                                        .add(a.mount().path().value()));
-            }
+            now.causeOfDown(a)
+                    .map(cause -> FailedReloads.sentence(List.of(cause)))
+                    .ifPresent(text ->
+                            mounts.computeIfAbsent(text, _ -> new ArrayList<>())
+                                    .add(a.mount().path().value()));
         }
         return mounts.entrySet().stream()
                 .limit(LISTED)
@@ -91,9 +84,12 @@ final class StatusCommand extends Subcommand {
                 .toList();
     }
 
-    private static String summary(Assessment now, List<Health.Concern> concerns) {
+    private static String summary(
+            Assessment now, List<Health.Concern> concerns, boolean elsewhere) {
         if (concerns.isEmpty()) {
-            return "Nothing is down, and nothing needs a reload.";
+            return elsewhere
+                    ? "Nothing is down, and nothing in this namespace needs a reload."
+                    : "Nothing is down, and nothing needs a reload.";
         }
         return concerns.stream().map(c -> sentence(now, c)).collect(Collectors.joining(" "));
     }

@@ -119,6 +119,7 @@ final class StatusDocument {
                     case MountState.CannotSave s -> Map.entry("CANNOT_SAVE", s.why());
                     case MountState.Differs s -> Map.entry("DIFFERS", s.why());
                     case MountState.Unknown s -> Map.entry("UNKNOWN", s.why());
+                    case MountState.Doubted s -> Map.entry("UNKNOWN", s.why());
                     case MountState.Unanswered s -> Map.entry("UNKNOWN", s.sentence());
                 };
         to.put("path", mount.path().value())

@@ -10,6 +10,7 @@ import dev.reseat.reload.advice.RunFailures;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.adviser.Adviser;
 import dev.reseat.reload.adviser.ConnectionRules;
+import dev.reseat.reload.adviser.MountAdvice;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.state.Damage;
@@ -91,6 +92,12 @@ public record CheckedRun(RunSeries series, List<ReloadEvent> check, Assessment n
                 .distinct()
                 .map(step -> ChoiceBuilder.of(step, pace))
                 .toList();
+    }
+
+    /// Lists the steps to offer, with those that can't be sent now. Blocks.
+    public MountAdvice advice(Session session) {
+        return new MountAdvice(
+                List.copyOf(series.paths()), Optional.of(series), possible(), next(session));
     }
 
     /// Lists the steps to offer. Blocks.

@@ -13,6 +13,8 @@ import dev.reseat.reload.advice.Repair;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.advice.SharedFiles;
 import dev.reseat.reload.adviser.Adviser;
+import dev.reseat.reload.adviser.ManualStep;
+import dev.reseat.reload.adviser.MountAdvice;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.ProgramFiles;
 import dev.reseat.reload.adviser.StepPlanner;
@@ -25,13 +27,13 @@ import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
 import dev.reseat.reload.rehearsal.TrialText;
-import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
-import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.TestRead;
 import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
@@ -41,6 +43,7 @@ import dev.reseat.vault.snapshot.Node;
 import dev.reseat.wave.Wave;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -307,6 +310,11 @@ public final class Session {
     }
 
     private ReloadPlan draft(Assessment now, ReloadChoice choice, KnownStarts known) {
+        return draft(now, choice, known, connection.cluster().readOnly());
+    }
+
+    private ReloadPlan draft(
+            Assessment now, ReloadChoice choice, KnownStarts known, boolean readOnly) {
         Planner planner =
                 new Planner(
                         shared.clock(),
@@ -319,7 +327,7 @@ public final class Session {
                         new Planner.Destination(
                                 connection.name(),
                                 connection.address(),
-                                connection.cluster().readOnly(),
+                                readOnly,
                                 connection.cluster().entry(),
                                 connection.cluster().tunnel().orElse(null),
                                 connection.identity().id()));
@@ -635,33 +643,80 @@ public final class Session {
         // The window's snapshot may be older than the end of the run.
         Assessment now = read.with(failures(read.snapshot()));
         // After a good run, the way back isn't worth a question to each node at each refresh.
-        boolean asks =
-                AttentionNeeded.after(series.last())
-                        || !series.earlier().isEmpty()
-                        || !Damage.of(series.last()).none();
         return Adviser.advise(
                 now,
                 series,
-                new StepPlanner() {
-                    @Override
-                    public ReloadPlan plan(FollowUp step) {
-                        ReloadChoice choice = ChoiceBuilder.of(step, ChoiceBuilder.USUAL_PACE);
-                        ReloadPlan draft = draft(now, choice);
-                        return asks
-                                ? ask(draft, now)
-                                        .map(known -> draft(now, choice, known))
-                                        .orElse(draft)
-                                : draft;
-                    }
+                stepPlanner(now, !series.isOneGoodRun(), connection.cluster().readOnly()));
+    }
 
-                    @Override
-                    public ProgramFiles files(ReloadPlan repair) {
-                        return files.merge(
-                                List.of(series.last().plan().id(), repair.nodes()),
-                                ProgramFiles.of(repair, trials(repair)),
-                                ProgramFiles::then);
-                    }
-                });
+    /// Lists the steps for all that needs attention in this namespace, for a command. Sends nothing. Blocks.
+    ///
+    /// @param addressNamed as in [#mayFollow], for the commands that take these steps
+    public List<MountAdvice> advice(Assessment now, boolean addressNamed) {
+        // Each question would take one of a limited token's uses.
+        boolean mayAsk = now.snapshot().token().known().filter(t -> t.usesLeft() > 0).isEmpty();
+        List<MountPath> paths = now.snapshot().mounts().stream().map(Mount::path).toList();
+        List<MountAdvice> all = new ArrayList<>(advice(now, paths, addressNamed, mayAsk));
+        List<String> stopped = new Health(now).nodesDown();
+        boolean named =
+                all.stream()
+                        .flatMap(a -> a.steps().beforeCheck().stream())
+                        .anyMatch(m -> m.kind() == ManualStep.Kind.RESTART_SERVER);
+        if (!stopped.isEmpty() && !named && tokenRefused().isEmpty()) {
+            all.add(Adviser.start(stopped));
+        }
+        return all;
+    }
+
+    /// Lists the steps for those of some mounts that need attention. Asks no server, but reads the history. Blocks.
+    public List<MountAdvice> advice(Assessment now, List<MountPath> mounts) {
+        return advice(now, mounts, true, false);
+    }
+
+    /// Plans as if this connection could change the cluster, because `status` never can.
+    private List<MountAdvice> advice(
+            Assessment now, List<MountPath> among, boolean addressNamed, boolean mayAsk) {
+        List<Assessment.Assessed> mounts = Adviser.needingAttention(now, among);
+        if (mounts.isEmpty()) {
+            return List.of();
+        }
+        return new ClusterAdvice(
+                        this,
+                        shared.runs(),
+                        now,
+                        plan -> mayFollow(plan, addressNamed),
+                        broken -> stepPlanner(now, broken && mayAsk, false))
+                .about(mounts);
+    }
+
+    private StepPlanner stepPlanner(Assessment now, boolean asks, boolean readOnly) {
+        return new StepPlanner() {
+            @Override
+            public ReloadPlan plan(FollowUp step) {
+                ReloadChoice choice = ChoiceBuilder.of(step, ChoiceBuilder.USUAL_PACE);
+                ReloadPlan draft = draft(now, choice, shared.starts(), readOnly);
+                return asks
+                        ? ask(draft, now)
+                                .map(known -> draft(now, choice, known, readOnly))
+                                .orElse(draft)
+                        : draft;
+            }
+
+            @Override
+            public ProgramFiles files(ReloadRun after, ReloadPlan repair) {
+                return files.merge(
+                        List.of(after.plan().id(), repair.nodes()),
+                        ProgramFiles.of(repair, trials(repair)),
+                        ProgramFiles::then);
+            }
+        };
+    }
+
+    /// Returns why the server doesn't accept the token any more, if the newest reading has shown that.
+    public Optional<VaultFailure> tokenRefused() {
+        return Optional.ofNullable(newest)
+                .flatMap(now -> now.snapshot().mountsUnreadable())
+                .filter(VaultFailure.TokenRefused.class::isInstance);
     }
 
     /// Returns true if a plan advises against itself, because a build that it starts is known to fail or has failed lately. For a

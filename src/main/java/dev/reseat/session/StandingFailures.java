@@ -90,7 +90,7 @@ final class StandingFailures {
         List<FailedReload> past = new ArrayList<>(memory.past());
         List<FailedReload> unanswered = new ArrayList<>();
         List<FailedReload> doubts = new ArrayList<>();
-        List<FailedReload> open = memory.open();
+        List<FailedReload> open = memory.open().stream().map(f -> f.seenIn(snapshot)).toList();
         if (!open.isEmpty()) {
             FailureEvidence shown = new FailureEvidence(snapshot);
             findChanges(open.stream().filter(shown::covers).toList(), shown, snapshot);

@@ -175,20 +175,12 @@ final class UnreadParts {
     /// A lost answer is no failure, and nothing could replace it. So it is named, but is no concern.
     private void lostAnswers() {
         List<String> mounts =
-                now.failures().unanswered().stream()
-                        .filter(f -> f.recentAt(snapshot.begunAt()))
-                        .filter(f ->
-                                !f.mount().namespace().equals(snapshot.namespace())
-                                        || f.ofConnection()
-                                        || now.runsBuildOf(f))
-                        .map(f -> f.subject(snapshot.namespace()))
-                        .distinct()
-                        .toList();
+                now.lostAnswers().map(f -> f.subject(snapshot.namespace())).distinct().toList();
         if (!mounts.isEmpty()) {
             found.add(
                     new Gap(
                             Open.FAILED_RELOADS,
-                            "The history has no answer to the reload of %s, so a failed initialization would be unseen. Reload again to be sure."
+                            "The history has no answer to the reload of %s, so a failed initialization  would be unseen."
                                     .formatted(Plurals.some(mounts)),
                             true));
         }

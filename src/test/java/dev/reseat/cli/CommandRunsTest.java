@@ -118,7 +118,7 @@ class CommandRunsTest {
                 List.of("LEFT_SET"),
                 user.json("reload --due --yes").refused(3, "RISK_NOT_ACCEPTED").texts("/accept"));
         assertEquals("it's 42", next(user, repaired, "CONTINUE").ends(0).text("/plan/origin/note"));
-        user.run("reload --due --yes").ends(0).says("Nothing needs a reload.");
+        user.run("reload --due --yes").ends(0).says("Nothing in this namespace needs a reload.");
     }
 
     @Test

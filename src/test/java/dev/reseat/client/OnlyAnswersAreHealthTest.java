@@ -10,7 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.reload.adviser.StateRules;
+import dev.reseat.fakes.Plans;
+import dev.reseat.reload.adviser.ManualStep;
+import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.session.DueReloads;
 import dev.reseat.session.Health;
 import dev.reseat.session.Health.Concern;
@@ -22,7 +24,6 @@ import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.NodeReports;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import mockwebserver3.MockResponse;
 import org.junit.jupiter.api.AutoClose;
@@ -249,10 +250,14 @@ class OnlyAnswersAreHealthTest {
         assertEquals(List.of(Concern.DOWN), concerns(now));
         assertFalse(docs(now).needsReload());
         assertEquals(List.of(), DueReloads.mounts(now));
-        assertEquals(Optional.empty(), StateRules.heal(now, docs(now)));
-        assertEquals(
-                Optional.empty(),
-                StateRules.revive(now, docs(now), List.of(new PluginBuild("v2.0.0", "v2.0.0"))));
+        NextSteps steps =
+                Plans.advice(
+                                now,
+                                List.of(docs(now).mount().path()),
+                                new PluginBuild("v2.0.0", "v2.0.0"))
+                        .steps();
+        assertEquals(List.of(), steps.offers());
+        assertEquals(ManualStep.Kind.FINISH_DISABLE, steps.beforeCheck().getFirst().kind());
         assertTrue(
                 Reasoning.of(now, docs(now), NodeReports.NONE)
                         .answer()

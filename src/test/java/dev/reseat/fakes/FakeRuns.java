@@ -49,6 +49,8 @@ public final class FakeRuns implements Runs {
     private RehearsalResult rehearsal = RehearsalResult.NONE;
     private int nodesAsked;
     private volatile Ledger memory = Ledger.of();
+    private volatile List<ReloadRun> past = List.of();
+    private Optional<RunHistory> history = Optional.empty();
     private boolean recording;
     private RehearsalResult rows = RehearsalResult.NONE;
 
@@ -126,7 +128,7 @@ public final class FakeRuns implements Runs {
 
     @Override
     public Optional<RunHistory> history() {
-        return Optional.empty();
+        return history;
     }
 
     @Override
@@ -136,12 +138,15 @@ public final class FakeRuns implements Runs {
 
     @Override
     public List<ReloadRun> before(ReloadPlan plan) {
-        return List.of();
+        return past.stream().takeWhile(run -> !run.plan().id().equals(plan.id())).toList();
     }
 
     @Override
     public Optional<ReloadRun> overtaking(RunSeries series) {
-        return Optional.empty();
+        return past.reversed().stream()
+                .takeWhile(run -> !series.isLast(run))
+                .filter(series::overtakenBy)
+                .findFirst();
     }
 
     @Override
@@ -150,6 +155,18 @@ public final class FakeRuns implements Runs {
     /// Sets what the history knows.
     public FakeRuns remembering(Ledger recorded) {
         memory = recorded;
+        return this;
+    }
+
+    /// Makes these runs the history, the oldest first.
+    public FakeRuns after(List<ReloadRun> runs) {
+        past = List.copyOf(runs);
+        return remembering(Ledger.of(runs.toArray(ReloadRun[]::new)));
+    }
+
+    /// Sets where the runs of a mount are searched.
+    public FakeRuns searching(RunHistory runs) {
+        history = Optional.of(runs);
         return this;
     }
 

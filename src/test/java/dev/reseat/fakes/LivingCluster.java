@@ -19,6 +19,7 @@ import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginProgram;
 import dev.reseat.vault.plugins.PluginType;
@@ -40,6 +41,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -78,6 +80,12 @@ public final class LivingCluster extends PartialCluster {
     private final Set<Integer> redirected = new HashSet<>();
     private final Map<String, Instant> started = new HashMap<>();
     private final List<String> requests = new ArrayList<>();
+    private final Map<String, String> missed = new HashMap<>();
+    private final Set<String> withoutOld = new HashSet<>();
+    private final List<Plugin> catalog = new ArrayList<>(Plans.ROWS);
+    private final List<String> failedReloads = new ArrayList<>();
+    private boolean crashing;
+    private boolean handsOver;
     private String active = "bao-0";
     private boolean tokenEnded;
     private boolean listsEachNode;
@@ -122,6 +130,73 @@ public final class LivingCluster extends PartialCluster {
         unlisted.add(node);
     }
 
+    /// Lets a standby crash as soon as a reload fails there, as a client's write makes it.
+    public synchronized void crashStandbys() {
+        crashing = true;
+    }
+
+    /// Makes the next node active at a step-down. Otherwise the active one stays.
+    public synchronized void handOver() {
+        handsOver = true;
+    }
+
+    /// Lets a standby keep an earlier version of a mount, until it restarts or the next one is set.
+    public synchronized void missVersion(String node, String mount, String version) {
+        missed.put(node + mount, version);
+    }
+
+    /// Takes the old program from nodes, so that all mounts are down there.
+    public synchronized void loseOldProgram(String... nodes) {
+        withoutOld.addAll(List.of(nodes));
+        Stream.of(nodes).forEach(node -> set.keySet().forEach(mount -> dead.add(node + mount)));
+    }
+
+    public synchronized void unregister(PluginBuild build) {
+        catalog.removeIf(row -> row.build().equals(build));
+    }
+
+    /// Brings back both versions of the catalog.
+    public synchronized void registerAll() {
+        catalog.clear();
+        catalog.addAll(Plans.ROWS);
+    }
+
+    public synchronized void renewToken() {
+        tokenEnded = false;
+    }
+
+    /// The nodes that are stopped, sealed or out of reach.
+    public synchronized List<String> away() {
+        return troubles.keySet().stream().sorted().toList();
+    }
+
+    /// Lists each request that has failed at a node, as `bao-1 v2.0.0`.
+    public synchronized List<String> failedReloads() {
+        return List.copyOf(failedReloads);
+    }
+
+    /// Lists the mounts that do their job on a running node, as `bao-1 docs-0/`.
+    public synchronized Set<String> working() {
+        Set<String> places = new TreeSet<>();
+        for (Node node : nodes()) {
+            if (!troubles.containsKey(node.name())
+                    && (node.active() || traits.othersRunPlugins())) {
+                set.keySet().stream()
+                        .filter(mount -> works(node.name(), mount))
+                        .forEach(mount -> places.add(node.name() + " " + mount));
+            }
+        }
+        return places;
+    }
+
+    private boolean works(String node, String mount) {
+        return !dead.contains(node + mount) && program(node, runs(node, mount)) == Program.WORKS;
+    }
+
+    private String setTo(String node, String mount) {
+        return missed.getOrDefault(node + mount, Objects.requireNonNull(set.get(mount)));
+    }
+
     /// Leaves the cluster without an active node.
     public synchronized void loseQuorum() {
         active = "";
@@ -149,6 +224,8 @@ public final class LivingCluster extends PartialCluster {
     public synchronized void bringBack(String node) {
         troubles.remove(node);
         unlisted.remove(node);
+        unsaved.removeIf(place -> place.startsWith(node));
+        set.keySet().forEach(mount -> missed.remove(node + mount));
         started.put(node, clock.now());
         set.keySet().forEach(mount -> start(node, mount, false));
     }
@@ -197,9 +274,7 @@ public final class LivingCluster extends PartialCluster {
     public synchronized boolean works(String mount) {
         return nodes().stream()
                 .filter(n -> n.active() || traits.othersRunPlugins())
-                .allMatch(n ->
-                        !dead.contains(n.name() + mount)
-                                && program(n.name(), runs(n.name(), mount)) == Program.WORKS);
+                .allMatch(n -> works(n.name(), mount));
     }
 
     /// The requests so far: `set docs-0/` or `reload docs-0/ docs-1/`.
@@ -220,7 +295,8 @@ public final class LivingCluster extends PartialCluster {
                                         e.getKey(), "docs", e.getValue(), runs(active, e.getKey())))
                         .toList();
         ClusterSnapshot read =
-                Example.snapshot(traits, mounts, Plans.ROWS).withNodes(Example.known(nodes()));
+                Example.snapshot(traits, mounts, List.copyOf(catalog))
+                        .withNodes(Example.known(nodes()));
         if (datesNodes) {
             read = read.withNodes(new Part.Known<>(nodes(), clock.now()));
         }
@@ -239,12 +315,14 @@ public final class LivingCluster extends PartialCluster {
                                 node.asked(),
                                 new MountLocation(Namespace.ROOT, new MountPath(mount)),
                                 "docs",
-                                runs(node.name(), mount));
-                if (!troubles.containsKey(node.name())) {
-                    rows.add(
-                            dead.contains(node.name() + mount)
-                                    ? row.withDown("backend is nil")
-                                    : row);
+                                runs(node.name(), mount),
+                                dead.contains(node.name() + mount) ? "backend is nil" : "",
+                                unsaved.contains(node.name() + mount),
+                                "",
+                                setTo(node.name(), mount));
+                if (!troubles.containsKey(node.name())
+                        && (node.active() || traits.othersRunPlugins())) {
+                    rows.add(row);
                 }
             }
         }
@@ -267,17 +345,21 @@ public final class LivingCluster extends PartialCluster {
     }
 
     private Program program(String node, PluginBuild build) {
-        return build.equals(Plans.NEW) ? programs.getOrDefault(node, Program.WORKS) : Program.WORKS;
+        if (build.equals(Plans.NEW)) {
+            return programs.getOrDefault(node, Program.WORKS);
+        }
+        return withoutOld.contains(node) ? Program.MISSING : Program.WORKS;
     }
 
     /// @return false if the program is missing, or fails
     private boolean start(String node, String mount, boolean reload) {
-        PluginBuild build = Example.build(Objects.requireNonNull(set.get(mount)));
-        Program program = program(node, build);
+        PluginBuild build = Example.build(setTo(node, mount));
+        boolean registered = catalog.stream().anyMatch(row -> row.build().equals(build));
+        Program program = registered ? program(node, build) : Program.MISSING;
         if (program == Program.FAILS_TO_INITIALIZE
                 && !(reload && node.equals(active) && traits.othersRunPlugins())) {
             running.put(node + mount, build);
-            dead.remove(node + mount);
+            revive(node, mount, reload);
             return false;
         }
         boolean starts = program != Program.MISSING && program != Program.FAILS_TO_INITIALIZE;
@@ -287,10 +369,19 @@ public final class LivingCluster extends PartialCluster {
         running.put(node + mount, build);
         if (!starts) {
             dead.add(node + mount);
-        } else if (dead.remove(node + mount) && reload && traits.hazards().revivedCannotSave()) {
-            unsaved.add(node + mount);
+        } else {
+            revive(node, mount, reload);
         }
         return starts;
+    }
+
+    private void revive(String node, String mount, boolean reload) {
+        if (dead.remove(node + mount)
+                && reload
+                && node.equals(active)
+                && traits.hazards().revivedCannotSave()) {
+            unsaved.add(node + mount);
+        }
     }
 
     private List<Node> nodes() {
@@ -324,21 +415,28 @@ public final class LivingCluster extends PartialCluster {
             return answer;
         }
         answer = RecordedCalls.DONE;
+        if (handsOver && request.path().endsWith("step-down")) {
+            lead(active.equals("bao-0") ? "bao-1" : "bao-0");
+        }
         boolean global = request.body().contains("global");
         Map<String, String> errors = new HashMap<>();
+        Map<String, String> failed = new TreeMap<>();
         for (String mount : mounts) {
             if (tune) {
                 set.put(mount, request.body().replaceAll(".*\"(v[\\d.]+)\".*", "$1"));
+                missed.keySet().removeIf(place -> place.endsWith(mount));
                 continue;
             }
             for (Node n : nodes()) {
                 boolean asked = n.asked().equals(node);
                 if ((asked || global) && !start(n.name(), mount, true)) {
                     errors.put(n.name(), "the plugin of " + mount + " doesn't start");
+                    failed.put(n.name(), setTo(n.name(), mount));
                     answer = asked ? RecordedCalls.failed(mount) : answer;
                 }
             }
         }
+        failed.forEach(this::failed);
         if (reporting && global) {
             reports =
                     nodes().stream()
@@ -353,6 +451,13 @@ public final class LivingCluster extends PartialCluster {
         return lost.contains(requests.size()) ? RecordedCalls.LOST : answer;
     }
 
+    private void failed(String node, String version) {
+        failedReloads.add(node + " " + version);
+        if (crashing && !node.equals(active)) {
+            stop(node);
+        }
+    }
+
     @Override
     public synchronized MountReading readMount(NodeAddress node, MountPath mount) {
         String at = name(node);
@@ -363,8 +468,7 @@ public final class LivingCluster extends PartialCluster {
                             : Example.refused());
         }
         return at.equals(active) || traits.othersRunPlugins()
-                ? new MountReading.Own(
-                        runs(at, mount.value()), Objects.requireNonNull(set.get(mount.value())), "")
+                ? new MountReading.Own(runs(at, mount.value()), setTo(at, mount.value()), "")
                 : new MountReading.Forwarded();
     }
 
@@ -449,8 +553,12 @@ public final class LivingCluster extends PartialCluster {
     }
 
     @Override
-    public void read(Consumer<ClusterSnapshot> partly) {
-        partly.accept(snapshot());
+    public synchronized void read(Consumer<ClusterSnapshot> partly) {
+        ClusterSnapshot whole = snapshot();
+        partly.accept(
+                tokenEnded
+                        ? whole.withSecrets(withToken(List.of())).withAuths(withToken(List.of()))
+                        : whole);
     }
 
     @Override

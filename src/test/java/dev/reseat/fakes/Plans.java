@@ -12,6 +12,7 @@ import dev.reseat.reload.Step;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.adviser.Adviser;
+import dev.reseat.reload.adviser.MountAdvice;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.plan.Planner;
 import dev.reseat.session.ChoiceBuilder;
@@ -69,6 +70,28 @@ public final class Plans {
     public static NextSteps after(RunSeries series, Assessment now) {
         return Adviser.advise(
                 now, series, step -> of(now.snapshot(), ChoiceBuilder.of(step, Pace.CAREFUL)));
+    }
+
+    /// Advises on mounts that no run explains.
+    ///
+    /// @param ranWell the builds that the history has seen on them
+    public static MountAdvice advice(
+            Assessment now, List<MountPath> mounts, PluginBuild... ranWell) {
+        Planner planner = planner(InstantSource.fixed(Example.START));
+        return Adviser.advise(
+                now,
+                Adviser.needingAttention(now, mounts),
+                Optional.empty(),
+                _ -> List.of(ranWell),
+                step -> planner.plan(now, ChoiceBuilder.of(step, Pace.CAREFUL), CONNECTION));
+    }
+
+    /// Returns the first step of a kind that is offered for a mount which no run explains.
+    public static Optional<NextStep> offered(
+            NextStep.Kind kind, Assessment now, MountPath mount, PluginBuild... ranWell) {
+        return advice(now, List.of(mount), ranWell).steps().of(kind).stream()
+                .map(offer -> (NextStep) offer.step())
+                .findFirst();
     }
 
     /// What the window plans if the user also chooses a version, or what to do with a pin.

@@ -8,7 +8,6 @@ import dev.reseat.real.fixtures.Findings;
 import dev.reseat.real.fixtures.Operator;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.NextStep;
-import dev.reseat.reload.adviser.StateRules;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.PluginFile;
@@ -48,7 +47,13 @@ class GonePluginRealTest {
             Assessment now = Assessment.of(operator.read());
             Assessed gone = now.mount(MOUNT).orElseThrow();
             assertTrue(gone.down(), gone.state()::toString);
-            NextStep step = StateRules.revive(now, gone, List.of()).orElseThrow();
+            NextStep step =
+                    (NextStep)
+                            Plans.advice(now, List.of(MOUNT))
+                                    .steps()
+                                    .recommended()
+                                    .orElseThrow()
+                                    .step();
             assertEquals(successor.version(), step.version());
             ReloadRun run = operator.run(operator.plan(Plans.choice(step)));
             new Findings(run).is(Verdict.Word.VERIFIED);

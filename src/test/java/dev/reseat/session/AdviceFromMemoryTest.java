@@ -15,7 +15,6 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.Recommendation;
-import dev.reseat.reload.adviser.StateRules;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.address.Namespace;
@@ -247,15 +246,18 @@ class AdviceFromMemoryTest {
 
     @Test
     void aMountWhoseVersionIsGoneIsNotLedToABuildThatHasFailedOnIt() throws JournalException {
+        rig.remove("crm/");
+        rig.remove("payroll/");
         rig.failsToInitialize("billing/");
         retreat(RecordedCalls.DONE);
         rig.databases(new Catalog(List.of(Plans.ROWS.getLast()), List.of()));
         Assessment now = rig.session().read();
-        Assessment.Assessed mount = now.mount(new MountPath("billing/")).orElseThrow();
+        MountPath mount = new MountPath("billing/");
 
-        assertEquals(Optional.empty(), StateRules.revive(now, mount, List.of(Plans.NEW)));
+        assertEquals(Optional.empty(), Plans.offered(NextStep.Kind.GO_BACK, now, mount, Plans.NEW));
         assertTrue(
-                StateRules.revive(Assessment.of(now.snapshot()), mount, List.of()).isPresent(),
+                Plans.offered(NextStep.Kind.GO_BACK, Assessment.of(now.snapshot()), mount)
+                        .isPresent(),
                 "only the memory prevents it");
     }
 

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
+import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.RecordedCalls;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
@@ -22,7 +23,6 @@ import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.adviser.NextSteps;
-import dev.reseat.reload.adviser.StateRules;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.state.ReloadRun;
@@ -411,8 +411,14 @@ class StandingFailuresTest {
         Consumer<FakeRuns> fails =
                 r -> r.sent(0).answered(0, FailureRig.failed(BILLING)).down(0, 0).closed();
 
-        assertTrue(new RunSeries(List.of(unseen, rig.record(at("bao-2"), fails))).failedAgain());
-        assertFalse(new RunSeries(List.of(unseen, rig.record(at("bao-1"), fails))).failedAgain());
+        assertTrue(isSecondAttempt(unseen, rig.record(at("bao-2"), fails)));
+        assertFalse(isSecondAttempt(unseen, rig.record(at("bao-1"), fails)));
+    }
+
+    private boolean isSecondAttempt(ReloadRun first, ReloadRun second) {
+        return Plans.after(new RunSeries(List.of(first, second)), rig.snapshot())
+                .notes()
+                .contains("The second attempt had no success either.");
     }
 
     @Test
@@ -428,7 +434,10 @@ class StandingFailuresTest {
         Assessment now = rig.session().read();
         assertEquals(
                 List.of("bao-2"),
-                StateRules.heal(now, billing(now)).orElseThrow().nodes().stream()
+                Plans.offered(NextStep.Kind.HEAL, now, billing(now).mount().path())
+                        .orElseThrow()
+                        .nodes()
+                        .stream()
                         .map(PlannedNode::name)
                         .toList());
         rig.succeeds(at("bao-2"), NEW);

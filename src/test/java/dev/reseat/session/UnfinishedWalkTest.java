@@ -17,13 +17,13 @@ import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Stop;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.adviser.ManualStep;
+import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.plugins.PluginBuild;
-import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.Node;
 import java.nio.file.Path;
@@ -117,8 +117,8 @@ class UnfinishedWalkTest {
     }
 
     private List<ManualStep> beforeTheNextStep(ReloadRun run) {
-        Assessment now = rig.session().read();
-        return Plans.after(RunSeries.of(run), now.snapshot()).recommended().orElseThrow().before();
+        NextSteps next = Plans.after(RunSeries.of(run), rig.snapshot());
+        return next.recommended().map(NextSteps.Offer::before).orElse(next.beforeCheck());
     }
 
     @Test

@@ -28,7 +28,7 @@ import tools.jackson.databind.JsonNode;
 /// Goes on after a bad verdict as an administrator who only pastes the recommended command, each into a new shell. With an even
 /// seed that person does what is asked outside Reseat. With an odd one the cause stays.
 final class AdviceLoop {
-    private static final int STEPS = 3;
+    private static final int STEPS = 5;
     private static final int STARTS = 2;
     private static final List<String> REPAIRS = List.of("HEAL", "RETRY");
     private static final String RESTART = "RESTART_SERVER";
@@ -84,6 +84,7 @@ final class AdviceLoop {
         status("the faults", now, false);
         boolean asked = false;
         boolean inVain = false;
+        boolean checked = false;
         for (int step = 0; ; step++) {
             Optional<JsonNode> next = recommended(last);
             if (next.isEmpty()) {
@@ -107,6 +108,15 @@ final class AdviceLoop {
             if (inVain && REPAIRS.contains(kind) && !acts.contains(RESTART)) {
                 problems.add(kind + " is recommended after a repair that has failed");
             }
+            if (kind.equals("CHECK")
+                    && !checked
+                    && step < STEPS
+                    && acts.stream().allMatch(this::does)) {
+                act(acts);
+                last = check();
+                checked = true;
+                continue;
+            }
             if (kind.equals("CHECK") || step == STEPS) {
                 taken.addAll(kind.equals("CHECK") ? acts : List.of("next " + kind));
                 // A person has to judge whether the obstacle is the true one.
@@ -119,7 +129,7 @@ final class AdviceLoop {
                 break;
             }
             act(acts);
-            last = paste(kind, Status.arguments(next.get()));
+            last = paste(kind, approved(Status.arguments(next.get())));
             Truth after = settled.get();
             Map<String, String> unsavedAfter = cannotSave.apply(after);
             harm(kind, now, unsaved, after, unsavedAfter);
@@ -140,12 +150,36 @@ final class AdviceLoop {
             }
             asked = false;
         }
+        if (now.quorum()) {
+            requireStep(
+                    new Status(
+                            keep(
+                                    laboratory.command(
+                                            folder, namespace(), token(), Status.COMMAND))));
+        }
         List<String> wrong = wrong(now, unsaved, asked);
         taken.add(end(wrong, asked));
         if (!asked) {
             wrong.forEach(w -> problems.add("after the advice, " + w));
         }
         return new Followed(taken, problems, limits, printed.toString());
+    }
+
+    private void requireStep(Status status) {
+        if (status.isDeadEnd()) {
+            problems.add("the status names no step: " + status);
+        }
+    }
+
+    /// The commands of `status` would ask on a terminal.
+    private static List<String> approved(List<String> command) {
+        return command.contains("--yes")
+                ? command
+                : Stream.concat(command.stream(), Stream.of("--yes")).toList();
+    }
+
+    private String namespace() {
+        return played.scenario().first().namespace();
     }
 
     private String end(List<String> wrong, boolean asked) {
@@ -155,7 +189,7 @@ final class AdviceLoop {
         return asked ? "act named" : "left broken";
     }
 
-    /// Removes the cause, starts the crashed nodes and reloads the rest. Whoever can't remove it stops the client and goes back.
+    /// Removes the cause, starts the crashed nodes and checks again. Whoever can't remove it stops the client and goes back.
     private Result cureOutage(Result advice, Client client) {
         Optional<JsonNode> back =
                 advice.json()
@@ -171,7 +205,7 @@ final class AdviceLoop {
             client.close();
         }
         if (!removes && back.isPresent()) {
-            paste("GO_BACK", Status.arguments(back.get()));
+            paste("GO_BACK", approved(Status.arguments(back.get())));
             restart();
             if (cluster.nodes().stream().anyMatch(ServerNode::crashed)) {
                 // The advice says that only this is sure to help.
@@ -179,35 +213,19 @@ final class AdviceLoop {
                 laboratory.restorePrograms(played.scenario());
                 restart();
             }
-            return reloadWhatFailed();
+            return check();
         }
 
         restart();
-        Optional<List<String>> rest = rest(advice);
-        if (removes && rest.isPresent()) {
-            return paste("CONTINUE", rest.get());
-        }
+
         if (!removes) {
             return type("GO_BACK", List.of("back", played.plan().id().value(), "--yes"));
         }
-        return reloadWhatFailed();
+        return check();
     }
 
-    private Result reloadWhatFailed() {
-        Result last = type("CHECK", Status.COMMAND);
-        for (List<String> command : new Status(last).clearing()) {
-            last = paste("HEAL", Stream.concat(command.stream(), Stream.of("--yes")).toList());
-        }
-        return last;
-    }
-
-    /// Finds the command that is printed for the time after the check.
-    private static Optional<List<String>> rest(Result advice) {
-        return advice.err()
-                .lines()
-                .filter(line -> line.contains(" reload --continue "))
-                .findFirst()
-                .map(line -> Stream.of((line.strip() + " --yes").split(" ")).skip(1).toList());
+    private Result check() {
+        return type("CHECK", Status.COMMAND);
     }
 
     /// A node may crash again as it catches up.
@@ -272,7 +290,8 @@ final class AdviceLoop {
         }
         List<JsonNode> all = result.json().path("next").valueStream().toList();
         List<JsonNode> best = all.stream().filter(n -> n.path("recommended").asBoolean()).toList();
-        if (!all.isEmpty() && best.size() != 1) {
+        boolean several = result.text("/format").startsWith("reseat-status");
+        if (!all.isEmpty() && (several ? best.isEmpty() : best.size() != 1)) {
             problems.add(best.size() + " steps are recommended");
         }
         return best.stream().findFirst();
@@ -286,8 +305,7 @@ final class AdviceLoop {
 
     /// Runs a command that the advice only describes.
     private Result type(String kind, List<String> command) {
-        String namespace = played.scenario().first().namespace();
-        return take(kind, command, laboratory.command(folder, namespace, token(), command));
+        return take(kind, command, laboratory.command(folder, namespace(), token(), command));
     }
 
     private Result take(String kind, List<String> command, Result result) {

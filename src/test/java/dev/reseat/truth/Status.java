@@ -23,6 +23,19 @@ record Status(Result result) {
                 || result.texts("/notes").stream().anyMatch(note -> note.contains(path));
     }
 
+    /// Returns true if it has found a problem, but names neither a command nor an act by hand.
+    boolean isDeadEnd() {
+        boolean found =
+                result.texts("/concerns").stream().anyMatch(concern -> !concern.equals("UNREAD"));
+        boolean leadsOn =
+                all("next")
+                        .filter(n -> n.path("recommended").asBoolean())
+                        .anyMatch(n ->
+                                !n.path("kind").asString().equals("CHECK")
+                                        || !n.path("before").isEmpty());
+        return found && !leadsOn && all("namespaces").findAny().isEmpty();
+    }
+
     List<String> failedConnections() {
         return all("failedReloads").map(f -> f.path("connection").asString()).toList();
     }

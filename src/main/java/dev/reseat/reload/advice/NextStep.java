@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A reload that the user can plan after a run, to repair or to finish it.
+/// A reload that the user can plan to repair mounts, or to finish or undo a run.
 ///
 /// @param mounts the mounts to select for the new plan
 /// @param scope the scope of the new plan
@@ -45,7 +45,9 @@ public record NextStep(
         /// Sets the version that ran before, and reloads.
         GO_BACK,
         /// Reloads what the run didn't get to. Begins with the mounts that haven't succeeded.
-        CONTINUE
+        CONTINUE,
+        /// Reloads what responds, but doesn't run what it is set to.
+        DUE
     }
 
     public NextStep {
@@ -82,6 +84,24 @@ public record NextStep(
                 allNodes);
     }
 
+    /// Returns a copy with a global reload in place of all nodes in turn.
+    public NextStep global() {
+        if (!allNodes) {
+            return this;
+        }
+        return new NextStep(
+                kind,
+                mounts,
+                ReloadScope.GLOBAL,
+                List.of(),
+                version,
+                byBatch,
+                pinning,
+                together,
+                earlier,
+                false);
+    }
+
     /// Returns the nodes that a button or command has to name.
     public List<PlannedNode> namedNodes() {
         return allNodes ? List.of() : nodes;
@@ -105,10 +125,19 @@ public record NextStep(
 
     /// Creates a way back in the usual scope.
     public static NextStep back(List<MountPath> mounts, WayBack.To to, ClusterSnapshot now) {
+        return usual(Kind.GO_BACK, mounts, to, now);
+    }
+
+    /// Creates a reload of mounts as they are set, in the usual scope.
+    public static NextStep everywhere(Kind kind, List<MountPath> mounts, ClusterSnapshot now) {
+        return usual(kind, mounts, new WayBack.To(null, Pinning.KEEP), now);
+    }
+
+    private static NextStep usual(
+            Kind kind, List<MountPath> mounts, WayBack.To to, ClusterSnapshot now) {
         ReloadScope scope = now.traits().offersGlobal() ? ReloadScope.GLOBAL : ReloadScope.LOCAL;
         NextStep step =
-                new NextStep(
-                        Kind.GO_BACK, mounts, scope, List.of(), to.version(), false, to.pinning());
+                new NextStep(kind, mounts, scope, List.of(), to.version(), false, to.pinning());
         RunningNodes running = new RunningNodes(now);
         return running.takeTurns() ? step.walking(running) : step;
     }

@@ -2,15 +2,19 @@ package dev.reseat.reload.advice;
 
 import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +31,54 @@ public final class Repair {
     /// Returns the mounts that are down, and that a reload may cure.
     public static Stream<Assessed> curable(List<Assessed> mounts) {
         return mounts.stream().filter(a -> a.down() && a.needsReload());
+    }
+
+    /// Finds a failure whose build a plan takes to a node that doesn't run it, without trying it at the failed node first.
+    public static Optional<FailedReload> spreadToNodesBy(
+            ReloadPlan plan, Assessment now, List<FailedReload> open) {
+        Map<MountLocation, PlannedMount> planned = new HashMap<>();
+        plan.mounts().forEach(m -> planned.put(plan.locate(m), m));
+        Map<MountLocation, List<FailedReload>> failed =
+                open.stream()
+                        .filter(f -> f.node().alone() && !f.ofNeighbor())
+                        .collect(Collectors.groupingBy(FailedReload::mount));
+        for (ExternalMounts.Row row : now.snapshot().external().rows()) {
+            PlannedMount mount = planned.get(row.mount());
+            List<FailedReload> ofMount = failed.getOrDefault(row.mount(), List.of());
+            if (mount == null || ofMount.isEmpty() || !row.down().isEmpty()) {
+                continue;
+            }
+            Start start = Start.of(plan, mount);
+            for (PlannedNode node : plan.nodes()) {
+                if (node.asked().equals(row.node())
+                        && ofMount.stream().noneMatch(f -> isAt(f, node))) {
+                    Optional<FailedReload> spread =
+                            ofMount.stream()
+                                    .filter(f ->
+                                            start.isOf(f)
+                                                    && !f.tried(row.running())
+                                                    && !comesFirst(f, node, plan))
+                                    .findFirst();
+                    if (spread.isPresent()) {
+                        return spread;
+                    }
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// A global reload is passed on only if the first node has succeeded.
+    private static boolean comesFirst(FailedReload failure, PlannedNode other, ReloadPlan plan) {
+        int before =
+                plan.choice().scope() == ReloadScope.GLOBAL
+                        ? Math.min(1, plan.nodes().indexOf(other))
+                        : plan.nodes().indexOf(other);
+        return plan.nodes().stream().limit(before).anyMatch(node -> isAt(failure, node));
+    }
+
+    private static boolean isAt(FailedReload failure, PlannedNode node) {
+        return failure.node().is(node.name(), node.asked());
     }
 
     /// Finds a failure whose build a plan starts on a mount that works. Empty if the plan only repairs.
@@ -69,9 +121,10 @@ public final class Repair {
     }
 
     /// Returns true if a plan reloads a doubted mount, which may work, with a build that may not have succeeded since it failed.
-    public static boolean endangersDoubted(ReloadPlan plan, RunSeries series, Assessment now) {
+    public static boolean endangersDoubted(
+            ReloadPlan plan, List<FailedReload> open, Assessment now) {
         Set<MountLocation> doubted =
-                series.open(now)
+                open.stream()
                         .filter(FailedReload::doubted)
                         .map(FailedReload::mount)
                         .collect(Collectors.toSet());
@@ -118,6 +171,17 @@ public final class Repair {
                 .flatMap(catalog -> catalog.pin(PluginType.DATABASE, connection.plugin()))
                 .filter(pin -> pin.version().equals(connection.tried().version()))
                 .isPresent();
+    }
+
+    /// Returns true if a plan starts the build of a failure, for any mount or database connection.
+    public static boolean starts(ReloadPlan plan, FailedReload failure) {
+        if (!failure.ofConnection()) {
+            return plan.mounts().stream().anyMatch(m -> Start.of(plan, m).isOf(failure));
+        }
+        return plan.connections().stream()
+                .filter(c -> c.plugin().equals(failure.plugin()))
+                .map(PlannedConnection::starts)
+                .anyMatch(build -> build != null && failure.tried(build));
     }
 
     private record Start(PluginType type, String plugin, PluginBuild build) {

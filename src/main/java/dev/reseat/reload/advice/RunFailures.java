@@ -5,6 +5,7 @@ import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.FirstError;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.RunReporting;
 import dev.reseat.reload.state.StepState;
@@ -147,7 +148,7 @@ public record RunFailures(ReloadRun run, Damage damage) {
                 .toList();
     }
 
-    /// Returns the server's words about what is down or failed, each once.
+    /// Returns the server's words about what is down or failed, each once. The first error leads, because others may follow from it.
     public List<String> messages() {
         Stream<String> answers =
                 run.steps().stream()
@@ -155,6 +156,7 @@ public record RunFailures(ReloadRun run, Damage damage) {
                         .filter(Objects::nonNull)
                         .map(f -> f.items().isEmpty() ? f.words() : f.items().getFirst().cause());
         return Stream.of(
+                        FirstError.of(run).map(FirstError::words).stream(),
                         damage.places().stream().map(Damage.Place::words),
                         answers,
                         run.reports().errors().stream().map(RunReporting.ReportedError::words))

@@ -1,7 +1,6 @@
 package dev.reseat.reload.advice;
 
 import dev.reseat.reload.Pace;
-import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent.CellRef;
@@ -9,8 +8,6 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.state.CellState;
-import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;
@@ -18,12 +15,15 @@ import dev.reseat.reload.state.StepState;
 import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.reload.verdict.ReloadResults;
 import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.FailedReload;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -197,6 +197,47 @@ public record RunSeries(List<ReloadRun> runs) {
         return run.plan().id().equals(last().plan().id());
     }
 
+    /// Returns true if it has a single run, which has done its whole plan well and harmed nothing.
+    public boolean isOneGoodRun() {
+        ReloadRun run = last();
+        return earlier().isEmpty()
+                && run.finished()
+                && !AttentionNeeded.after(run)
+                && Damage.of(run).none();
+    }
+
+    /// Returns true if it can explain why a mount needs attention: a failure of it is open, or its last run is recent and nobody has
+    /// set the mount otherwise.
+    public boolean explains(List<Assessed> mounts, Assessment now) {
+        Set<MountLocation> failed = open(now).map(FailedReload::mount).collect(Collectors.toSet());
+        if (mounts.stream().map(Assessed::location).anyMatch(failed::contains)) {
+            return true;
+        }
+        Instant since = now.snapshot().begunAt().minus(FailedReload.RECENT);
+        if (isOneGoodRun() || last().endedAt().filter(since::isBefore).isEmpty()) {
+            return false;
+        }
+        Map<MountPath, Mount> byPath = new HashMap<>();
+        mounts.forEach(a -> byPath.put(a.mount().path(), a.mount()));
+        for (ReloadRun run : runs) {
+            boolean sent = run.steps().stream().anyMatch(StepState::touched);
+            for (PlannedMount then : run.plan().mounts()) {
+                Mount is = byPath.get(then.path());
+                if (sent && is != null && isAsLeft(run.plan(), then, is)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /// Returns false if somebody else has replaced a mount, or set it to a third version.
+    public static boolean isAsLeft(ReloadPlan plan, PlannedMount then, Mount mount) {
+        return mount.accessor().equals(then.accessor())
+                && List.of(then.configuredVersion(), plan.startsAfter(then))
+                        .contains(mount.configuredVersion());
+    }
+
     /// Returns true if the user has given up the move.
     public boolean wentBack() {
         return runs.stream().anyMatch(r -> WayBack.goesBack(r.plan().choice()));
@@ -368,44 +409,5 @@ public record RunSeries(List<ReloadRun> runs) {
                 .open()
                 .filter(this::causedOrLater)
                 .filter(f -> caused(f) ? f.run().equals(run.plan().id().value()) : bad);
-    }
-
-    /// Returns true if the last run has reloaded a mount without success, and an earlier one had none there either.
-    public boolean failedAgain() {
-        // A move of connections has no series, so its plan remembers the first attempt.
-        if (ConnectionResults.unanswered(last()).stream().anyMatch(PlannedConnection::failed)) {
-            return true;
-        }
-        Set<Spot> now = spots(last(), f -> !f.ofNeighbor());
-        // The retry of a way back is a way back itself, so the first one isn't among the current
-        // runs.
-        return Stream.concat(
-                        current().stream(), runs.stream().filter(r -> goesBackAlike(r, last())))
-                .filter(r -> !isLast(r))
-                .flatMap(r -> Stream.concat(spots(r, f -> !f.doubted()).stream(), unseen(r)))
-                .anyMatch(now::contains);
-    }
-
-    private static boolean goesBackAlike(ReloadRun one, ReloadRun other) {
-        return WayBack.goesBack(one.plan().choice()) && setsTheSame(one, other);
-    }
-
-    private static Stream<Spot> unseen(ReloadRun run) {
-        return run.placedCells()
-                .filter(p -> p.cell().state() instanceof CellState.Unknown)
-                .filter(p -> run.touched(p.place()) && !run.confirmed(p.place()))
-                .map(p -> new Spot(run.plan().locate(p.mount()), "", p.node().name()));
-    }
-
-    /// @param node empty if the result is about whichever node serves
-    private record Spot(MountLocation mount, String connection, String node) {}
-
-    private static Set<Spot> spots(ReloadRun run, Predicate<FailedReload> which) {
-        return ReloadResults.of(run).failed().stream()
-                .filter(which)
-                .map(f ->
-                        new Spot(
-                                f.mount(), f.connection(), f.node().alone() ? f.node().name() : ""))
-                .collect(Collectors.toSet());
     }
 }

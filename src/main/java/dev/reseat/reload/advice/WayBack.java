@@ -95,7 +95,8 @@ public final class WayBack {
                         .formatted(Plurals.some(plugins)));
     }
 
-    static boolean goesBack(ReloadChoice choice) {
+    /// Returns true if a choice sets a version on all of its mounts first, as only a way back does.
+    public static boolean goesBack(ReloadChoice choice) {
         return choice.changesVersions() && !choice.byBatch();
     }
 

@@ -1,83 +1,69 @@
 package dev.reseat.reload.adviser;
 
-import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.advice.RunSeries;
-import dev.reseat.reload.advice.WayBack;
-import dev.reseat.reload.adviser.NextSteps.Offer;
-import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.FailedReload;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Gives the next steps. Rules propose them, the planner tries each out, and the first without an objection is recommended. Pure.
+/// Gives the next steps for a run's page, a mount's details and the commands. Rules propose steps, the planner tries each out, and
+/// the first without an objection is recommended. Pure.
 public final class Adviser {
 
     /// The priority of all advice. A rule's steps are always offered, and recommended only if its condition holds.
     private static final List<Rule> RULES =
             List.of(
-                    Rule.of(MoveRules::back).when(Outlook::hopeless),
+                    Rule.of(MoveRules::back).inSeries().when(Outlook::hopeless),
+                    Rule.of(StateRules::versionLost),
                     Rule.of(RepairRules::cannotSave),
-                    Rule.of(RepairRules::down),
-                    Rule.after(MoveRules::failed),
-                    Rule.after(RepairRules::downOnEnterprise),
-                    Rule.after(RepairRules::halfStarted),
+                    Rule.of(RepairRules::down).inSeries(),
+                    Rule.after(MoveRules::failed).inSeries(),
+                    Rule.after(RepairRules::downOnEnterprise).inSeries(),
+                    Rule.after(RepairRules::halfStarted).inSeries(),
+                    Rule.of(ConnectionRules::back).inSeries().when(Outlook::connectionsDown),
+                    Rule.of(ConnectionRules::retry).inSeries().when(Outlook::connectionsUnanswered),
+                    Rule.of(ConnectionRules::reopen).inSeries().when(Outlook::connectionsOpen),
+                    Rule.after(StateRules::broken),
                     Rule.after(RepairRules::doubted),
-                    Rule.of(ConnectionRules::back).when(Outlook::connectionsDown),
-                    Rule.of(ConnectionRules::retry).when(Outlook::connectionsUnanswered),
-                    Rule.of(ConnectionRules::reopen).when(Outlook::connectionsOpen),
-                    Rule.of(MoveRules::back).when(Outlook::unrepaired),
-                    Rule.of(ConnectionRules::back).when(Outlook::connectionsUnanswered),
-                    Rule.of(MoveRules::halfDone).when(Outlook::clear),
-                    Rule.of(MoveRules::back).when(Outlook::givenUp),
-                    Rule.of(ConnectionRules::halfDone).when(Outlook::connecting));
-
-    /// Proposes steps for one kind of trouble.
-    private record Rule(
-            BiFunction<Situation, List<FollowUp>, List<FollowUp>> steps,
-            Predicate<Outlook> condition) {
-
-        static Rule of(Function<Situation, List<FollowUp>> steps) {
-            return after((situation, _) -> steps.apply(situation));
-        }
-
-        /// Creates a rule that also sees the repairs of more urgent ones.
-        static Rule after(BiFunction<Situation, List<FollowUp>, List<FollowUp>> steps) {
-            return new Rule(steps, _ -> true);
-        }
-
-        Rule when(Predicate<Outlook> other) {
-            return new Rule(steps, other);
-        }
-    }
+                    Rule.of(MoveRules::back).inSeries().when(Outlook::unrepaired),
+                    Rule.of(StateRules::back).when(Outlook::unrepaired),
+                    Rule.of(ConnectionRules::back).inSeries().when(Outlook::connectionsUnanswered),
+                    Rule.of(MoveRules::halfDone).inSeries().when(Outlook::clear),
+                    Rule.of(MoveRules::back).inSeries().when(Outlook::givenUp),
+                    Rule.of(ConnectionRules::halfDone).inSeries().when(Outlook::connecting),
+                    Rule.after(StateRules::due).when(Outlook::clear));
 
     private record Proposal(FollowUp step, Predicate<Outlook> condition) {}
 
     private final Situation s;
-    private final ManualSteps manualSteps;
-    private final Objections objections;
     private final StepPlanner planner;
+    private final FailedAttempts attempts;
+    private final Objections objections;
+    private final List<Proposal> proposals;
 
     private Adviser(Situation s, StepPlanner planner) {
         this.s = s;
         this.planner = planner;
-        this.manualSteps = new ManualSteps(s.run(), s.now());
-        this.objections = new Objections(s, manualSteps);
+        this.attempts = new FailedAttempts(s.runs());
+        this.objections = new Objections(s, attempts, planner);
+        this.proposals = propose(s);
     }
 
-    /// Lists what can follow the last run of a series. Takes as long as the plans do.
+    /// Lists what can follow the last run of a series, which has just ended or been checked. Takes as long as the plans do.
     ///
     /// @param now the cluster as read since, with the memory
     public static NextSteps advise(Assessment now, RunSeries series, StepPlanner planner) {
@@ -87,12 +73,49 @@ public final class Adviser {
         if (Recommendation.checksFirst(series.last(), true)) {
             return NextSteps.CHECK_FIRST;
         }
-        return new Adviser(new Situation(now, series), planner).advise();
+        return new Adviser(Situation.after(series, now), planner).advise();
+    }
+
+    /// Lists the steps for mounts that need attention, by a reading of the cluster.
+    ///
+    /// @param series the runs that have left them so; empty if none has
+    public static MountAdvice advise(
+            Assessment now,
+            List<Assessed> mounts,
+            Optional<RunSeries> series,
+            PastRuns past,
+            StepPlanner planner) {
+        Adviser adviser = new Adviser(Situation.of(now, mounts, series, past), planner);
+        List<MountPath> paths = mounts.stream().map(a -> a.mount().path()).toList();
+        return new MountAdvice(
+                paths, series, listed(adviser.proposals, adviser.s), adviser.advise());
+    }
+
+    /// Asks to start nodes that are sealed or stopped.
+    public static MountAdvice start(List<String> nodes) {
+        return new MountAdvice(
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                NextSteps.byHand(List.of(ManualSteps.start(nodes))));
+    }
+
+    /// Selects the mounts of the snapshot's namespace that need advice.
+    public static List<Assessed> needingAttention(Assessment now, Collection<MountPath> among) {
+        Set<MountLocation> lost =
+                now.lostAnswers().map(FailedReload::mount).collect(Collectors.toSet());
+        return among.stream()
+                .flatMap(path -> now.mount(path).stream())
+                .filter(a ->
+                        !a.mount().singleton()
+                                && (a.needsAttention() || lost.contains(a.location())))
+                .sorted(Comparator.comparing(a -> a.mount().path()))
+                .toList();
     }
 
     /// Lists the steps that make sense after a run, whether or not they can be sent.
     public static List<FollowUp> possible(Assessment now, RunSeries series) {
-        Situation s = new Situation(now, series);
+        Situation s = Situation.after(series, now);
         return listed(propose(s), s);
     }
 
@@ -113,41 +136,62 @@ public final class Adviser {
 
     /// Orders steps as the user sees them below the recommended one: repairs, ways back and the rest, then those for connections.
     private static List<FollowUp> listed(List<Proposal> proposals, Situation s) {
-        List<Kind> ofMounts = List.of(Kind.GO_BACK, Kind.CONTINUE);
+        List<Kind> ofMounts = List.of(Kind.GO_BACK, Kind.CONTINUE, Kind.DUE);
         List<Kind> ofConnections = List.of(Kind.CONTINUE, Kind.GO_BACK);
         return proposals.stream()
                 .map(Proposal::step)
                 .distinct()
                 .sorted(
-                        Comparator.comparing(
-                                        (FollowUp step) -> ConnectionRules.proposed(step, s.run()))
+                        Comparator.comparing((FollowUp step) -> ConnectionRules.proposed(step, s))
                                 .thenComparing(step -> step instanceof NextStep)
-                                .thenComparing(step ->
+                                .thenComparingInt(step ->
                                         (step instanceof NextStep ? ofMounts : ofConnections)
                                                 .indexOf(step.kind())))
                 .toList();
     }
 
     private NextSteps advise() {
-        List<Proposal> proposals = propose(s);
-        Optional<ReloadEvent.Outage> outage = s.run().outage();
-        // Until the nodes are back, only the way back is offered, and without a quorum nothing.
-        List<TriedStep> tried =
-                listed(proposals, s).stream()
-                        .filter(step ->
-                                outage.isEmpty()
-                                        || (step.kind() == Kind.GO_BACK
-                                                && !outage.get().leaderless()))
-                        .map(this::tryOut)
-                        .toList();
-        if (outage.isPresent()) {
-            return new NextSteps(
-                    new Recommendation.Check(),
-                    offers(tried),
-                    OutageCure.of(outage.get()),
-                    notes(tried).toList());
+        Optional<Outage> outage = Outage.of(s);
+        List<FollowUp> steps = listed(proposals, s);
+        Optional<ManualStep> unread = new ManualSteps(s).unread();
+        if (outage.isPresent() && unread.isPresent()) {
+            // Without a quorum, no token can be checked and nothing can be read.
+            Stream<ManualStep> first = unread.filter(_ -> !outage.get().leaderless()).stream();
+            return NextSteps.byHand(Stream.concat(first, outage.get().cure().stream()).toList());
         }
-        return list(recommend(proposals, tried), tried);
+        if (outage.isPresent()) {
+            return during(outage.get(), steps);
+        }
+        if (unread.isPresent()
+                && (s.troubled() || steps.stream().anyMatch(step -> step.kind() != Kind.GO_BACK))) {
+            return NextSteps.byHand(List.of(unread.get()));
+        }
+        List<TriedStep> tried = steps.stream().map(this::tryOut).toList();
+        StepList list = new StepList(s, tried);
+        Outlook outlook = new Outlook(s, tried);
+        if (outlook.refused() || outlook.waits()) {
+            return list.without(!outlook.refused());
+        }
+        Set<FollowUp> unopposed =
+                tried.stream()
+                        .filter(TriedStep::unopposed)
+                        .map(TriedStep::step)
+                        .collect(Collectors.toSet());
+        return proposals.stream()
+                .filter(p -> unopposed.contains(p.step()) && p.condition().test(outlook))
+                .findFirst()
+                .map(best -> list.recommending(best.step()))
+                .orElseGet(() -> list.without(outlook.open()));
+    }
+
+    /// The nodes come first, unless a build has stopped one twice.
+    private NextSteps during(Outage outage, List<FollowUp> steps) {
+        List<TriedStep> tried = steps.stream().filter(outage::allows).map(this::tryOut).toList();
+        StepList list = new StepList(s, tried);
+        Optional<TriedStep> back = tried.stream().filter(TriedStep::unopposed).findFirst();
+        return attempts.any() && back.isPresent()
+                ? list.givingUp(back.get().step(), outage)
+                : list.waitingFor(outage);
     }
 
     private TriedStep tryOut(FollowUp step) {
@@ -155,111 +199,7 @@ public final class Adviser {
         List<Objection> against = objections.to(step, plan);
         boolean offered = against.stream().allMatch(Objection::leavesOffer);
         Preparations.Needed first =
-                offered
-                        ? new Preparations(s, manualSteps, planner).of(step, plan)
-                        : Preparations.Needed.NOTHING;
+                offered ? new Preparations(s, planner).of(step, plan) : Preparations.Needed.NOTHING;
         return new TriedStep(step, against, first, plan.fails());
-    }
-
-    private Recommendation recommend(List<Proposal> proposals, List<TriedStep> tried) {
-        Outlook outlook = new Outlook(s, tried);
-        Set<FollowUp> unopposed =
-                tried.stream()
-                        .filter(TriedStep::unopposed)
-                        .map(TriedStep::step)
-                        .collect(Collectors.toSet());
-        if (!outlook.refused()) {
-            if (outlook.waits()) {
-                return new Recommendation.Check();
-            }
-            for (Proposal proposal : proposals) {
-                if (unopposed.contains(proposal.step()) && proposal.condition().test(outlook)) {
-                    return new Recommendation.Plan(proposal.step());
-                }
-            }
-        }
-        boolean withheld =
-                s.troubled() && tried.stream().anyMatch(t -> t.offered() && !t.unopposed());
-        boolean open =
-                (!outlook.refused() && outlook.open())
-                        || withheld
-                        || !s.series().downElsewhere(s.now()).isEmpty();
-        return open ? new Recommendation.Check() : new Recommendation.Nothing();
-    }
-
-    private NextSteps list(Recommendation best, List<TriedStep> tried) {
-        boolean checks = best instanceof Recommendation.Check;
-        Set<String> notes = new LinkedHashSet<>();
-        tried.forEach(t -> t.first().note().ifPresent(notes::add));
-        tried.stream()
-                .filter(t -> !t.step().repairs())
-                .flatMap(TriedStep::notes)
-                .forEach(notes::add);
-        ReloadRun run = s.run();
-        if (!run.reports().suspects().isEmpty()) {
-            notes.add(
-                    "The report names no node, so check each standby"
-                            + (run.plan().reporting().counted()
-                                    ? "."
-                                    : ", and any replicated cluster."));
-        }
-        if (s.troubled()
-                && tried.stream().noneMatch(t -> t.offered() && t.step().kind() == Kind.GO_BACK)) {
-            WayBack.withoutVersion(s.series()).ifPresent(notes::add);
-        }
-        for (Objection objection : objections.againstRepairs()) {
-            if (checks && objection instanceof Objection.FailedTwice) {
-                notes.add(
-                        "The second attempt had no success either, so find the cause before another reload.");
-            } else {
-                objection.note().ifPresent(notes::add);
-            }
-        }
-
-        Set<ManualStep> byHand = obstacles(tried);
-        if (checks) {
-            tried.stream()
-                    .filter(t -> t.offered() && t.holds(Objection.Holds.THE_MOVE))
-                    .forEach(t -> byHand.addAll(t.before()));
-            manualSteps.connections().ifPresent(byHand::add);
-            byHand.addAll(ManualSteps.elsewhere(s.series().downElsewhere(s.now())));
-            manualSteps.missedSetting().ifPresent(byHand::add);
-            if (run.reports().unconfirmed()) {
-                byHand.add(ManualSteps.missingReports());
-            }
-        } else {
-            tried.stream()
-                    .flatMap(t -> t.objections().stream())
-                    .filter(Objection.HarmsNeighbors.class::isInstance)
-                    .forEach(o -> byHand.addAll(o.cure()));
-            byHand.forEach(manual -> notes.add(manual.text()));
-        }
-        List<Offer> offers =
-                offers(tried).stream()
-                        .sorted(
-                                Comparator.comparing(
-                                        o -> !best.equals(new Recommendation.Plan(o.step()))))
-                        .toList();
-        return new NextSteps(
-                best, offers, checks ? List.copyOf(byHand) : List.of(), List.copyOf(notes));
-    }
-
-    /// Lists the manual steps that replace steps which can't be sent. The rest of a move needs none while a repair is offered.
-    private Set<ManualStep> obstacles(List<TriedStep> tried) {
-        boolean repairs = tried.stream().anyMatch(t -> t.offered() && t.step().repairs());
-        Set<ManualStep> found = new LinkedHashSet<>();
-        tried.stream()
-                .filter(t -> !t.offered() && !(repairs && t.step().kind() == Kind.CONTINUE))
-                .forEach(t -> found.addAll(t.before()));
-        manualSteps.tainted().ifPresent(found::add);
-        return found;
-    }
-
-    private static List<Offer> offers(List<TriedStep> tried) {
-        return tried.stream().filter(TriedStep::offered).map(TriedStep::offer).toList();
-    }
-
-    private static Stream<String> notes(List<TriedStep> tried) {
-        return tried.stream().flatMap(TriedStep::notes).distinct();
     }
 }

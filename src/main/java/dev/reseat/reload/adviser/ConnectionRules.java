@@ -5,6 +5,7 @@ import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextConnectionMove;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.NextStep.Kind;
+import dev.reseat.reload.advice.Repair;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.plugins.MountPath;
@@ -23,22 +24,41 @@ public final class ConnectionRules {
     }
 
     static List<FollowUp> retry(Situation s) {
-        return moves(s, Kind.RETRY);
+        return setsFailedVersionAgain(s) ? List.of() : moves(s, Kind.RETRY);
     }
 
     static List<FollowUp> halfDone(Situation s) {
-        return moves(s, Kind.CONTINUE);
+        return setsFailedVersionAgain(s) ? List.of() : moves(s, Kind.CONTINUE);
     }
 
     static List<FollowUp> reopen(Situation s) {
-        return reopening(s.run()).stream().map(FollowUp.class::cast).toList();
+        return s.hasConnections()
+                ? reopening(s.run()).stream().map(FollowUp.class::cast).toList()
+                : List.of();
+    }
+
+    /// Long after a run, somebody may have gone back by hand.
+    private static boolean setsFailedVersionAgain(Situation s) {
+        return s.watched().isEmpty()
+                && s.open().stream()
+                        .anyMatch(f ->
+                                f.ofConnection()
+                                        && !f.unanswered()
+                                        && !Repair.retryKeepsSettings(f, s.now()));
     }
 
     private static List<FollowUp> moves(Situation s, Kind kind) {
+        if (!s.hasConnections()) {
+            return List.of();
+        }
         return NextConnectionMove.after(s.run(), s.now().snapshot().catalog().known()).stream()
                 .filter(move -> move.kind() == kind)
                 .map(FollowUp.class::cast)
                 .toList();
+    }
+
+    static boolean proposed(FollowUp step, Situation s) {
+        return s.hasSeries() && proposed(step, s.run());
     }
 
     /// Returns true if a step is about database connections, and not about the mounts themselves.

@@ -1,90 +1,80 @@
 package dev.reseat.reload.adviser;
 
-import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.FailoverCandidates;
-import dev.reseat.reload.PlannedMount;
-import dev.reseat.reload.PlannedNode;
-import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Reporting;
-import dev.reseat.reload.Stop;
-import dev.reseat.reload.advice.NextStep;
-import dev.reseat.reload.advice.RunFailures;
 import dev.reseat.reload.adviser.ManualStep.Kind;
-import dev.reseat.reload.shell.PodCommands;
-import dev.reseat.reload.state.ConnectionResults;
-import dev.reseat.reload.state.ConnectionResults.AtNode;
 import dev.reseat.reload.state.Damage;
-import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.PluginErrorGuide;
-import dev.reseat.vault.PluginErrorGuide.Advice;
 import dev.reseat.vault.address.Namespace;
-import dev.reseat.vault.address.NodeAddress;
-import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
-import dev.reseat.vault.plugins.PluginBuild;
-import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.Capabilities;
-import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.FailedReload;
-import dev.reseat.vault.snapshot.MissedSettings;
+import dev.reseat.vault.snapshot.MissedVersion;
 import dev.reseat.vault.snapshot.NextStart;
+import dev.reseat.vault.snapshot.Node;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
-/// Says what the user has to do outside Reseat after a run. Pure.
-final class ManualSteps {
-    /// More nodes are only counted.
-    private static final int NAMED = 3;
+/// Says what the user does outside Reseat, as far as a reading of the cluster tells that.
+record ManualSteps(Situation s) {
 
-    private final ReloadRun run;
-    private final ReloadPlan plan;
-    private final Namespace home;
-    private final Damage damage;
-    private final RunFailures failures;
-    private final Assessment now;
+    /// Lists what no step of Reseat can do for the mounts.
+    List<ManualStep> outsideAnyStep() {
+        List<ManualStep> all = new ArrayList<>();
+        tainted().ifPresent(all::add);
+        List<String> standbys =
+                s.mounts().stream()
+                        .filter(a -> StateRules.onlyRestartHelps(a, s.traits()))
+                        .flatMap(a -> a.missedBy().stream())
+                        .distinct()
+                        .toList();
+        if (!standbys.isEmpty()) {
+            all.add(restartStandbys(standbys));
+        }
+        Map<String, List<String>> unregistered = new LinkedHashMap<>();
+        for (Assessed mount : s.mounts()) {
+            if (mount.next() instanceof NextStart.NoRow gone) {
+                unregistered
+                        .computeIfAbsent(gone.missing(), _ -> new ArrayList<>())
+                        .add(mount.mount().path().value());
+            }
+        }
+        unregistered.forEach((version, mounts) ->
+                all.add(
+                        new ManualStep(
+                                Kind.REMOVE_OBSTACLE,
+                                "The catalog lacks %s. Register it again, or move %s to another version."
+                                        .formatted(version, Plurals.some(mounts)))));
+        return all;
+    }
 
-    ManualSteps(ReloadRun run, Assessment now) {
-        this.run = run;
-        this.plan = run.plan();
-        this.home = plan.origin().namespace();
-        this.damage = Damage.of(run);
-        this.failures = new RunFailures(run, damage);
-        this.now = now;
+    static ManualStep restartStandbys(List<String> standbys) {
+        return new ManualStep(Kind.RESTART_SERVER, MissedVersion.cure(standbys));
+    }
+
+    static ManualStep start(List<String> nodes) {
+        return new ManualStep(
+                Kind.RESTART_SERVER, "Start and unseal %s.".formatted(Plurals.some(nodes)));
     }
 
     /// Names the remedy for mounts that can't save, if no other node can take over.
     ManualStep restart(List<MountPath> mounts) {
-        FailoverCandidates others = new FailoverCandidates(now.snapshot());
+        FailoverCandidates others = new FailoverCandidates(s.now().snapshot());
         return new ManualStep(
                 others.alone() ? Kind.RESTART_SERVER : Kind.REMOVE_OBSTACLE,
                 "No other node can take over. For %s to save again, %s."
                         .formatted(
                                 Plurals.some(mounts.stream().map(MountPath::value).toList()),
                                 others.cure()));
-    }
-
-    /// Names the standbys that stopped the run with another version set, and still have it. No reload can be sent to them.
-    Optional<ManualStep> missedSetting() {
-        if (run.stopped().filter(stop -> stop.code() == Stop.Code.MOUNTS_CHANGED).isEmpty()) {
-            return Optional.empty();
-        }
-        Set<MountLocation> mounts =
-                plan.mounts().stream().map(plan::locate).collect(Collectors.toSet());
-        return Optional.of(MissedSettings.standbys(now.snapshot(), mounts))
-                .filter(standbys -> !standbys.isEmpty())
-                .map(standbys ->
-                        new ManualStep(Kind.RESTART_SERVER, MissedSettings.cure(standbys)));
     }
 
     /// Names what helps while reports are missing.
@@ -120,232 +110,70 @@ final class ManualSteps {
         return new ManualStep(Kind.RELOAD_ELSEWHERE, text, List.of(), Optional.empty(), "", mounts);
     }
 
-    /// Names why no mount can be read since the run, such as a token that has ended. No step can be planned then.
+    /// Names why no mount can be read, such as a token that has ended. No step can be planned then.
     Optional<ManualStep> unread() {
-        return now.snapshot().secrets() instanceof Part.Unreadable<?>(VaultFailure why)
-                        && now.snapshot().auths().known().isEmpty()
-                ? Optional.of(
+        return s.now()
+                .snapshot()
+                .mountsUnreadable()
+                .map(why ->
                         new ManualStep(
                                 why instanceof VaultFailure.TokenRefused
                                         ? Kind.SIGN_IN
                                         : Kind.REMOVE_OBSTACLE,
                                 "No step can be planned, because %s. %s"
                                         .formatted(why.brief(), why.advice())
-                                        .strip()))
-                : Optional.empty();
+                                        .strip()));
     }
 
-    Optional<ManualStep> tainted() {
+    private Optional<ManualStep> tainted() {
         List<String> mounts =
-                damage.places().stream()
+                s.damage().places().stream()
                         .filter(p -> Probe.Down.tainted(p.words()))
-                        .map(p -> p.mount().seenFrom(home))
+                        .map(p -> p.mount().seenFrom(s.here()))
                         .distinct()
                         .toList();
-        return mounts.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        new ManualStep(
-                                Kind.FINISH_DISABLE,
-                                "Find out why the disable or move of %s hasn’t finished, and finish it. No reload cures that."
-                                        .formatted(Plurals.some(mounts))));
-    }
-
-    /// Names what keeps database connections from opening. Empty if none is down.
-    Optional<ManualStep> connections() {
-        return Optional.of(ConnectionResults.of(run).down())
-                .filter(down -> !down.isEmpty())
-                .map(this::before);
-    }
-
-    private ManualStep before(List<AtNode> down) {
-        ConnectionResult worst = down.getFirst().result();
-        String nodes = named(down.stream().map(AtNode::node).distinct().toList());
-        if (worst.state() == ConnectionResult.State.CANNOT_CONNECT) {
-            return new ManualStep(
-                    Kind.REMOVE_CAUSE,
-                    "%s starts, but can’t connect. Check that the database is up, and read the server’s message."
-                            .formatted(worst.program()));
+        if (mounts.isEmpty()) {
+            return Optional.empty();
         }
-        String advice =
-                PluginErrorGuide.explain(worst.words(), plan.traits().product())
-                        .map(Advice::sentences)
-                        .orElse(lookInLog(nodes));
-        return new ManualStep(
-                Kind.REMOVE_CAUSE,
-                "%s can’t start %s. %s".formatted(nodes, worst.program(), advice));
+        return Optional.of(
+                new ManualStep(
+                        Kind.FINISH_DISABLE,
+                        "Find out why the disable or move of %s hasn’t finished, and finish it. No reload cures that."
+                                .formatted(Plurals.some(mounts))));
     }
 
-    /// Names what has failed at the start of mounts that respond all the same.
-    ManualStep beforeRestartOf(List<FailedReload> halfStarted) {
-        List<String> mounts = halfStarted.stream().map(f -> f.subject(home)).distinct().toList();
-        List<String> nodes = halfStarted.stream().map(f -> f.node().name()).distinct().toList();
-        String error = halfStarted.getFirst().words();
-        return new ManualStep(
-                Kind.REMOVE_CAUSE,
-                "Fix what made the start of %s fail on %s: %s"
-                        .formatted(Plurals.some(mounts), named(nodes), error));
-    }
-
-    /// Returns true if the logged cause rules out that a reload of this build helps.
-    boolean needsNewerBuild() {
-        return failures.loggedCause().filter(PluginErrorGuide::oldSdk).isPresent();
-    }
-
-    /// Returns true if the only known cause was a missing file, and that is there now.
-    boolean copied(ProgramFiles files) {
-        List<String> causes = causes(files);
-        return files.present()
-                && !failures.hangs()
-                && !causes.isEmpty()
-                && causes.stream().allMatch(PluginErrorGuide::fileMissing);
-    }
-
-    String copiedTo(NextStep repair) {
-        return "The program is on %s now.".formatted(named(nodesToRepair(repair)));
-    }
-
-    /// A later check only finds that the mount is down, so the logged cause comes first.
-    private List<String> causes(ProgramFiles files) {
-        List<String> causes = new ArrayList<>();
-        failures.loggedCause().ifPresent(causes::add);
-        causes.addAll(failures.causes());
-        files.missed().filter(PluginErrorGuide::fileMissing).ifPresent(causes::add);
-        return causes;
-    }
-
-    /// Names what has to change before a reload can help.
-    ManualStep before(NextStep repair, ProgramFiles files) {
-        List<String> nodes = nodesToRepair(repair);
-        if (failures.hangs()) {
-            return new ManualStep(
-                    Kind.REMOVE_CAUSE,
-                    "Look in the server log of %s for what the plugin waits for."
-                            .formatted(named(nodes)));
+    /// Names the cause that a mount's state shows. Empty if it shows none: then a reload either helps or tells the cause.
+    Optional<ManualStep> cause(Assessed mount) {
+        Optional<String> error =
+                s.damage().places().stream()
+                        .filter(p ->
+                                p.mount().equals(mount.location())
+                                        && !Probe.Down.noBackend(p.words()))
+                        .map(Damage.Place::words)
+                        .findFirst()
+                        .or(() ->
+                                s.now().failuresOf(mount.location()).stream()
+                                        .map(FailedReload::words)
+                                        .findFirst());
+        if (error.isEmpty()) {
+            return Optional.empty();
         }
-        Optional<PlannedMount> mount = failures.broken();
-        Optional<PluginBuild> wanted =
-                mount.flatMap(PlannedMount::expected).filter(build -> !build.sha256().isEmpty());
-        List<String> messages = causes(files);
-        boolean usual =
-                !files.present()
-                        && messages.isEmpty()
-                        && wanted.isPresent()
-                        && mount.orElseThrow().changes();
-        Optional<String> file = mount.flatMap(this::file);
-        Optional<Advice> advice =
-                messages.stream().flatMap(w -> explain(w, file).stream()).findFirst();
-        if (!usual && advice.isEmpty()) {
-            if (failures.loggedCause().isPresent()) {
-                return new ManualStep(
-                        Kind.REMOVE_CAUSE,
-                        "Fix the cause that the log of %s names.".formatted(named(nodes)));
-            }
-            return new ManualStep(
-                    Kind.REMOVE_CAUSE,
-                    messages.isEmpty()
-                            ? lookInLog(named(nodes))
-                            : "Fix this cause on %s. The server log may say more."
-                                    .formatted(named(nodes)));
+        String text =
+                explain(error.get(), mount)
+                        .map(PluginErrorGuide.Advice::sentences)
+                        .orElse(
+                                "Remove what has made %s fail. The server log may say more."
+                                        .formatted(mount.mount().path()));
+        return Optional.of(new ManualStep(Kind.REMOVE_CAUSE, text));
+    }
+
+    private Optional<PluginErrorGuide.Advice> explain(String error, Assessed mount) {
+        ClusterSnapshot snapshot = s.now().snapshot();
+        Optional<Node> active = snapshot.active();
+        if (active.isEmpty() || !(mount.next() instanceof NextStart.Row row)) {
+            return PluginErrorGuide.explain(error, s.traits().product());
         }
-        Set<String> programs = new LinkedHashSet<>();
-        mount.ifPresent(m -> programs.add(m.plugin() + " " + m.expectation().label()));
-        addOthers(programs, nodes);
-        String names = String.join(", ", programs);
-        boolean lacks = usual || messages.stream().anyMatch(PluginErrorGuide::lacksProgram);
-        Optional<PodCommands> pods = PodCommands.of(plan);
-        if (pods.isPresent() && lacks) {
-            String path =
-                    messages.stream()
-                            .flatMap(w -> PluginErrorGuide.program(w).stream())
-                            .findFirst()
-                            .orElse("PLUGIN_DIRECTORY/" + file.orElse("FILE"));
-            String lacking =
-                    programs.size() == 1
-                            ? "program of " + names + file.map(f -> " (" + f + ")").orElse("")
-                            : "programs of " + names;
-            String guess = "%s may lack the %s.".formatted(named(nodes), lacking);
-            return new ManualStep(
-                    Kind.REMOVE_CAUSE,
-                    advice.map(Advice::cause).orElse(guess)
-                            + " "
-                            + PluginErrorGuide.IN_PODS
-                            + " These commands check the file in each pod.",
-                    pods.get()
-                            .checksum(
-                                    run.nodes().stream().map(PlannedNode::asked).toList(),
-                                    path,
-                                    wanted.map(PluginBuild::sha256).orElse("")));
-        }
-        boolean needsSum =
-                usual || messages.stream().anyMatch(PluginErrorGuide::needsRegisteredFile);
-        // No message names a cause, so a missing file is only the likeliest one.
-        String copy =
-                programs.size() == 1
-                        ? "Copy the %s program to the plugin directory of %s%s. If it is there, read the server log."
-                                .formatted(
-                                        names, named(nodes), file.map(f -> " as " + f).orElse(""))
-                        : "Copy the %s programs to the plugin directory of %s. If they are there, read the server log."
-                                .formatted(names, named(nodes));
-        return new ManualStep(
-                Kind.REMOVE_CAUSE,
-                advice.map(Advice::sentences).orElse(copy),
-                lacks ? nodes : List.of(),
-                needsSum && programs.size() == 1 ? wanted : Optional.empty(),
-                "");
-    }
-
-    private List<String> nodesToRepair(NextStep repair) {
-        if (!repair.nodes().isEmpty()) {
-            return repair.nodes().stream().map(PlannedNode::name).toList();
-        }
-        List<String> failed = failures.failedNodes();
-        return failed.isEmpty() ? plan.nodes().stream().map(PlannedNode::name).toList() : failed;
-    }
-
-    private Optional<Advice> explain(String message, Optional<String> file) {
-        NodeAddress asked = plan.nodes().getFirst().asked();
-        return PluginErrorGuide.explain(message, plan.traits().product(), asked, file);
-    }
-
-    private static String lookInLog(String nodes) {
-        return "Look for the cause in the server log of %s.".formatted(nodes);
-    }
-
-    private String named(List<String> nodes) {
-        List<String> suspects = run.reports().suspects();
-        if (!suspects.isEmpty() && nodes.containsAll(suspects)) {
-            return "each node that has failed";
-        }
-        return nodes.size() <= NAMED ? String.join(", ", nodes) : Plurals.of(nodes.size(), "node");
-    }
-
-    /// Finds the name of the file that a mount should start.
-    private Optional<String> file(PlannedMount mount) {
-        return now.snapshot().catalog().known().flatMap(mount::file);
-    }
-
-    /// Adds the programs of mounts that went down without a request. A node that restarts all its plugins couldn't start these
-    /// either.
-    private void addOthers(Set<String> programs, List<String> nodes) {
-        damage.places().stream()
-                .filter(p -> p.part() != Damage.Part.RELOADED && nodes.contains(p.node()))
-                .map(Damage.Place::mount)
-                .sorted(Comparator.comparing(m -> !m.namespace().equals(home)))
-                .flatMap(m -> program(m).stream())
-                .filter(name -> programs.stream().noneMatch(p -> (p + " ").startsWith(name + " ")))
-                .forEach(programs::add);
-    }
-
-    /// Names the program that a mount needs. The version that it is set to is only known in the run's namespace.
-    private Optional<String> program(MountLocation mount) {
-        return mount.namespace().equals(home)
-                ? now.mount(mount.path())
-                        .map(m ->
-                                m.next() instanceof NextStart.Row r ? r.plugin().fullName() : null)
-                : now.snapshot().external().rows().stream()
-                        .filter(r -> r.mount().equals(mount))
-                        .map(ExternalMounts.Row::plugin)
-                        .findFirst();
+        Optional<String> file = snapshot.catalog().known().flatMap(c -> c.file(row.plugin()));
+        return PluginErrorGuide.explain(error, s.traits().product(), active.get().asked(), file);
     }
 }

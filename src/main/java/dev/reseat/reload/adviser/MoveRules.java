@@ -47,8 +47,16 @@ final class MoveRules {
         }
         for (ReloadRun run : series.current().reversed()) {
             // The user may retry the run that they name, whatever has happened since.
-            List<BitSet> named = failedCells(run, p -> series.isLast(run) && !run.cannotSave(p));
-            List<BitSet> needed = worthReloading(named, run, series, s.now());
+            Set<MountPath> open =
+                    s.openHere().map(f -> f.mount().path()).collect(Collectors.toSet());
+            Predicate<CellRef> counts =
+                    p ->
+                            isNamed(run, s)
+                                    || open.contains(run.plan().mounts().get(p.mount()).path());
+            List<BitSet> named =
+                    failedCells(
+                            run, p -> series.isLast(run) && counts.test(p) && !run.cannotSave(p));
+            List<BitSet> needed = worthReloading(named, run, s);
             List<FailedReload> left =
                     series.leftBy(run, s.now())
                             .filter(f -> !repaired.contains(f.mount().path()))
@@ -61,10 +69,38 @@ final class MoveRules {
             }
             List<NextStep> steps = steps(Kind.RETRY, run.plan(), needed, s.now());
             if (!steps.isEmpty()) {
-                return s.following(steps);
+                return s.following(
+                        steps.stream().map(step -> aroundMissedVersion(step, s)).toList());
             }
         }
         return List.of();
+    }
+
+    /// Leaves out the standbys that have only missed the version. Their restart would start the build, so it waits for the retry.
+    private static NextStep aroundMissedVersion(NextStep retry, Situation s) {
+        Set<String> missed =
+                retry.mounts().stream()
+                        .flatMap(m -> s.now().mount(m).stream())
+                        .flatMap(a -> a.missedBy().stream())
+                        .collect(Collectors.toSet());
+        List<PlannedNode> others =
+                retry.nodes().stream()
+                        .filter(n ->
+                                !missed.contains(n.name())
+                                        || s.open().stream()
+                                                .anyMatch(f -> f.node().is(n.name(), n.asked())))
+                        .toList();
+        if (others.isEmpty() || others.equals(retry.nodes())) {
+            return retry;
+        }
+        return new NextStep(
+                retry.kind(),
+                retry.mounts(),
+                retry.scope(),
+                others,
+                retry.version(),
+                retry.byBatch(),
+                retry.pinning());
     }
 
     /// Continues the newest run that has left mounts. Older runs follow once those are done.
@@ -72,7 +108,7 @@ final class MoveRules {
         RunSeries series = s.series();
         Assessment now = s.now();
         for (ReloadRun run : series.runs().reversed()) {
-            List<BitSet> needed = worthReloading(series.stillPending(run), run, series, now);
+            List<BitSet> needed = worthReloading(series.stillPending(run), run, s);
             if (needed.stream().anyMatch(mounts -> !mounts.isEmpty())) {
                 // After a way back, the mount that failed is still the canary.
                 BitSet first =
@@ -104,7 +140,7 @@ final class MoveRules {
 
     /// Returns true if the move, or its way back, has mounts left.
     static boolean unfinished(Situation s) {
-        return !halfDone(s).isEmpty() || (s.series().wentBack() && !back(s).isEmpty());
+        return s.hasSeries() && (!halfDone(s).isEmpty() || (s.wentBack() && !back(s).isEmpty()));
     }
 
     /// Finds the failures that a way back has ended. Only a move would set their build again.
@@ -129,7 +165,9 @@ final class MoveRules {
                     open.getOrDefault(plan.locate(then), List.of()).stream()
                                     .anyMatch(f -> f.tried(build))
                             && now.mount(then.path())
-                                    .filter(is -> !is.tainted() && isAsLeft(plan, then, is.mount()))
+                                    .filter(is ->
+                                            !is.tainted()
+                                                    && RunSeries.isAsLeft(plan, then, is.mount()))
                                     .isPresent());
         }
         return found;
@@ -137,21 +175,24 @@ final class MoveRules {
 
     /// Removes the tainted mounts, which no reload helps. For an earlier run, also removes those that have been moved or replaced
     /// since.
-    private static List<BitSet> worthReloading(
-            List<BitSet> needed, ReloadRun run, RunSeries series, Assessment now) {
+    private static List<BitSet> worthReloading(List<BitSet> needed, ReloadRun run, Situation s) {
         BitSet skipped = new BitSet();
         ReloadPlan plan = run.plan();
         for (int m = 0; m < plan.mounts().size(); m++) {
             PlannedMount then = plan.mounts().get(m);
-            Optional<Assessed> is = now.mount(then.path());
+            Optional<Assessed> is = s.now().mount(then.path());
             skipped.set(
                     m,
                     is.filter(Assessed::tainted).isPresent()
-                            || (!series.isLast(run)
+                            || (!isNamed(run, s)
                                     && is.filter(a -> waits(plan, then, a)).isEmpty()));
         }
         needed.forEach(mounts -> mounts.andNot(skipped));
         return needed;
+    }
+
+    private static boolean isNamed(ReloadRun run, Situation s) {
+        return s.watched().isPresent() && s.series().isLast(run);
     }
 
     private static boolean waits(ReloadPlan plan, PlannedMount then, Assessed is) {
@@ -160,14 +201,7 @@ final class MoveRules {
                 then.expectation() instanceof ExpectedBuild.Changes(var to)
                         && to.equals(mount.running())
                         && is.state() instanceof MountState.InOrder;
-        return !arrived && isAsLeft(plan, then, mount);
-    }
-
-    /// Returns false if somebody else has replaced a mount, or set it to a third version.
-    private static boolean isAsLeft(ReloadPlan plan, PlannedMount then, Mount mount) {
-        return mount.accessor().equals(then.accessor())
-                && List.of(then.configuredVersion(), plan.startsAfter(then))
-                        .contains(mount.configuredVersion());
+        return !arrived && RunSeries.isAsLeft(plan, then, mount);
     }
 
     /// Makes one step, or with chosen nodes one for all nodes that need the same mounts.

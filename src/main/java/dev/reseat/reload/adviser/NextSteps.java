@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The one list of what the user can do after a run, for the window and the commands. Each step was planned, and no check stops it.
+/// The one list of what the user can do next, for the window and the commands. Each step was planned, and no check stops it.
 ///
 /// @param offers the recommended one first, then the most urgent
 /// @param beforeCheck what the user does outside Reseat if a check is recommended, because no step helps
@@ -44,6 +44,11 @@ public record NextSteps(
 
     private static NextSteps only(Recommendation best) {
         return new NextSteps(best, List.of(), List.of(), List.of());
+    }
+
+    /// Recommends a check after some manual steps, and offers nothing else.
+    static NextSteps byHand(List<ManualStep> steps) {
+        return new NextSteps(new Recommendation.Check(), List.of(), steps, List.of());
     }
 
     /// Offers no change, and points to the later run.

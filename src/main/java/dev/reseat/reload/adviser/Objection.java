@@ -2,6 +2,7 @@ package dev.reseat.reload.adviser;
 
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.FailedReload;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +42,10 @@ sealed interface Objection {
         return List.of(new ManualStep(ManualStep.Kind.REMOVE_CAUSE, text));
     }
 
+    private static String build(FailedReload failure) {
+        return failure.plugin() + " " + failure.tried().label();
+    }
+
     /// A check stops its plan.
     record PlanStops(Holds holds, List<ManualStep> cure) implements Objection {
         @Override
@@ -51,8 +56,8 @@ sealed interface Objection {
 
     /// The earlier version can't start.
     ///
-    /// @param why empty after a good run, where a missing way back needs no note
-    record NoWayBack(Optional<String> why) implements Objection {
+    /// @param note empty after a good run, where a missing way back needs no note
+    record NoWayBack(Optional<String> note) implements Objection {
         @Override
         public Holds holds() {
             return Holds.NOTHING;
@@ -61,11 +66,6 @@ sealed interface Objection {
         @Override
         public boolean leavesOffer() {
             return false;
-        }
-
-        @Override
-        public Optional<String> note() {
-            return why.map("Going back isn’t possible now. "::concat);
         }
     }
 
@@ -116,23 +116,91 @@ sealed interface Objection {
     }
 
     /// It starts a build that has failed on a mount that works.
-    record SpreadsFailure(FailedReload failure, Namespace here) implements Objection {
+    record SpreadsToMounts(FailedReload failure, Namespace here) implements Objection {
         @Override
         public List<ManualStep> cure() {
             return removeCause(
-                    "Start %s %s on no other mount until a reload of %s has succeeded."
+                    "Start %s on no other mount until a reload of %s has succeeded."
+                            .formatted(build(failure), failure.subject(here)));
+        }
+    }
+
+    /// It starts a build with which another mount is down.
+    record DownElsewhere(String build, MountPath mount) implements Objection {
+        @Override
+        public List<ManualStep> cure() {
+            return removeCause(
+                    "Start %s on no other mount until a reload of %s has succeeded."
+                            .formatted(build, mount));
+        }
+    }
+
+    /// It takes a build that has failed to a further node.
+    record SpreadsToNodes(FailedReload failure, Namespace here) implements Objection {
+        @Override
+        public List<ManualStep> cure() {
+            return removeCause(
+                    "Start %s on no other node until a reload of %s has succeeded on %s."
                             .formatted(
-                                    failure.plugin(),
-                                    failure.tried().label(),
-                                    failure.subject(here)));
+                                    build(failure), failure.subject(here), failure.node().name()));
         }
     }
 
     /// It continues after a bad run, and the history can't tell what has failed.
-    record HistoryUnread() implements Objection {}
+    record HistoryUnread(String why) implements Objection {
+        @Override
+        public List<ManualStep> cure() {
+            return removeCause(
+                    why + " Make sure that the reloaded mounts work before you continue.");
+        }
+    }
 
-    /// A repair has failed already.
+    /// It starts a version that a bad run has left set.
+    record LeftSet(String why) implements Objection {
+        @Override
+        public List<ManualStep> cure() {
+            return removeCause(
+                    why + " Make sure that it starts, or set the earlier version again.");
+        }
+    }
+
+    /// Standbys would refuse it, because they are set to another version.
+    record StandbysMissedVersion(List<String> standbys) implements Objection {
+        @Override
+        public Holds holds() {
+            return Holds.EVERYTHING;
+        }
+
+        @Override
+        public List<ManualStep> cure() {
+            return List.of(ManualSteps.restartStandbys(standbys));
+        }
+    }
+
+    /// The node has stayed active after the last step-down.
+    record StaysActive(String node) implements Objection {
+        @Override
+        public Holds holds() {
+            return Holds.EVERYTHING;
+        }
+
+        @Override
+        public List<ManualStep> cure() {
+            String text =
+                    "%s has stayed active after a step-down. Restart its server instead."
+                            .formatted(node);
+            return List.of(new ManualStep(ManualStep.Kind.RESTART_SERVER, text));
+        }
+    }
+
+    /// It starts a build at a node where that has failed twice.
     record FailedTwice() implements Objection {
+        @Override
+        public List<ManualStep> cure() {
+            return removeCause(
+                    "Reload only once you have found the cause, because a third attempt would end alike.");
+        }
+
         @Override
         public Optional<String> note() {
             return Optional.of("The second attempt had no success either.");
@@ -141,6 +209,14 @@ sealed interface Objection {
 
     /// The last retry of a reported failure got too few reports. Another one would end alike.
     record TooFewReports(FailedReload failure, Namespace here) implements Objection {
+        @Override
+        public List<ManualStep> cure() {
+            return List.of(
+                    new ManualStep(
+                            ManualStep.Kind.REACH_NODES,
+                            "Make sure that all nodes run before you retry."));
+        }
+
         @Override
         public Optional<String> note() {
             return Optional.of(

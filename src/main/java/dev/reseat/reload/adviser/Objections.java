@@ -2,6 +2,7 @@ package dev.reseat.reload.adviser;
 
 import dev.reseat.reload.Check;
 import dev.reseat.reload.LeftOut;
+import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget.Connections.Config;
 import dev.reseat.reload.advice.ExposedNeighbors;
@@ -10,10 +11,15 @@ import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.advice.Repair;
 import dev.reseat.reload.advice.SharedFiles;
-import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.ConnectionResults;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
+import dev.reseat.vault.snapshot.NextStart;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,26 +30,20 @@ import java.util.stream.Stream;
 final class Objections {
 
     private final Situation s;
+    private final StepPlanner planner;
     private final ManualSteps manualSteps;
     private final ExposedNeighbors exposed;
-    private final List<Objection> againstRepairs = new ArrayList<>();
+    private final FailedAttempts attempts;
 
-    Objections(Situation s, ManualSteps manualSteps) {
+    Objections(Situation s, FailedAttempts attempts, StepPlanner planner) {
         this.s = s;
-        this.manualSteps = manualSteps;
-        this.exposed = ExposedNeighbors.of(s.series(), s.now());
-        tooFewReports()
-                .ifPresent(f -> againstRepairs.add(new Objection.TooFewReports(f, s.here())));
-        if (s.series().failedAgain()) {
-            againstRepairs.add(new Objection.FailedTwice());
-        }
-        if (manualSteps.needsNewerBuild()) {
-            againstRepairs.add(new Objection.NeedsNewerBuild());
-        }
-    }
-
-    List<Objection> againstRepairs() {
-        return againstRepairs;
+        this.planner = planner;
+        this.attempts = attempts;
+        this.manualSteps = new ManualSteps(s);
+        this.exposed =
+                s.hasSeries()
+                        ? ExposedNeighbors.of(s.series(), s.now())
+                        : new ExposedNeighbors(Set.of(), Set.of());
     }
 
     /// Lists the objections to a step. If its plan can't be sent, that is the only one.
@@ -52,40 +52,43 @@ final class Objections {
         if (stop.isPresent()) {
             return List.of(stop.get());
         }
-        List<Objection> found = new ArrayList<>();
-        harmsNeighbors(plan).ifPresent(found::add);
-        if (step.kind() == Kind.HEAL && Repair.endangersDoubted(plan, s.series(), s.now())) {
-            found.add(
-                    new Objection.EndangersDoubted(
-                            plan.mounts().stream().map(m -> m.path().value()).toList()));
-        }
-        Repair.spreadBy(plan, s.now(), s.series()::caused)
-                .ifPresent(f -> found.add(new Objection.SpreadsFailure(f, s.here())));
-        if (step.kind() == Kind.CONTINUE
-                && !s.now().failures().unread().isEmpty()
-                && s.troubled()) {
-            found.add(new Objection.HistoryUnread());
-        }
-        if (step.repairs()) {
-            found.addAll(againstRepairs);
-        }
-        if (step.kind() == Kind.GO_BACK) {
-            relapse(plan).ifPresent(found::add);
-        }
-        return found;
+        List<Objection> found =
+                Stream.of(
+                                harmsNeighbors(plan),
+                                endangersDoubted(step, plan),
+                                spreads(plan).or(() -> downElsewhere(step)),
+                                historyUnread(step),
+                                leftSet(step),
+                                tooFewReports(step),
+                                failedTwice(step, plan),
+                                needsNewerBuild(step),
+                                staysActive(step),
+                                relapse(step, plan))
+                        .flatMap(Optional::stream)
+                        .toList();
+        // A restart starts the build too, so it waits for all other objections.
+        return found.isEmpty() ? missedVersion(plan).stream().toList() : found;
     }
 
     private Optional<Objection> stop(FollowUp step, ReloadPlan plan) {
         List<Check> stops = plan.checks().stream().filter(c -> stops(c, step)).toList();
         List<String> reasons = obstacles(plan, stops);
         if (step.kind() == Kind.GO_BACK) {
-            List<String> all =
-                    Stream.concat(SharedFiles.overwritten(s.now(), plan).stream(), reasons.stream())
-                            .toList();
+            List<String> all = new ArrayList<>(SharedFiles.overwritten(s.now(), plan));
+            all.addAll(reasons);
+            DownBefore.of(s, plan)
+                    .filter(DownBefore::everywhere)
+                    .ifPresent(down -> all.add(down.sentence()));
             if (!plan.sendable() || !all.isEmpty()) {
+                String lead =
+                        s.hasSeries()
+                                ? "Going back isn’t possible now. "
+                                : "Another version isn’t possible now. ";
                 return Optional.of(
                         new Objection.NoWayBack(
-                                s.troubled() ? all.stream().findFirst() : Optional.empty()));
+                                s.troubled()
+                                        ? all.stream().findFirst().map(lead::concat)
+                                        : Optional.empty()));
             }
         }
         if (plan.sendable() && stops.isEmpty()) {
@@ -101,10 +104,6 @@ final class Objections {
     }
 
     private List<ManualStep> cure(FollowUp step, List<Check> stops, List<String> reasons) {
-        Optional<ManualStep> unread = manualSteps.unread();
-        if (unread.isPresent()) {
-            return List.of(unread.get());
-        }
         if (step instanceof NextStep stuck
                 && stops.stream().anyMatch(c -> c.code() == Check.Code.NO_SUCCESSOR)) {
             return List.of(manualSteps.restart(stuck.mounts()));
@@ -116,10 +115,11 @@ final class Objections {
 
     /// A repair is meant for nodes that can't start the program yet, so a manual step comes before it. Any other step would harm
     /// mounts there.
-    private static boolean stops(Check check, FollowUp step) {
+    private boolean stops(Check check, FollowUp step) {
         return check.level() == Check.Level.STOP
-                || check.denied()
+                || (check.denied() && s.watched().isPresent())
                 || check.code() == Check.Code.SUCCESSOR_CANNOT_START
+                || check.code() == Check.Code.NEIGHBOR_CANNOT_START
                 || (check.fails() && !step.repairs());
     }
 
@@ -147,34 +147,133 @@ final class Objections {
         return Optional.of(new Objection.HarmsNeighbors(neighbors, s.onlyUnanswered()));
     }
 
-    private Optional<FailedReload> tooFewReports() {
-        ReloadRun run = s.run();
-        if (run.reports().all().isEmpty() || run.reportedErrors() > 0) {
-            return Optional.empty();
-        }
-        return s.open().stream()
-                .filter(f -> f.reported() && Situation.reloads(run.plan(), f.mount()))
-                .findFirst();
-    }
-
-    /// The rest of a way back concerns only mounts that run its build already.
-    private Optional<Objection> relapse(ReloadPlan back) {
-        if (s.series().wentBack() || nothingWorks(back)) {
-            return Optional.empty();
-        }
-        FailedReloads known = s.now().failures();
-        String why =
-                Repair.repeatedBy(back, known)
-                        .map(f ->
-                                "Going back would start %s %s, which has failed for %s."
-                                        .formatted(
-                                                f.plugin(), f.tried().label(), f.subject(s.here())))
-                        .orElse(known.unread());
-        if (why.isEmpty()) {
+    private Optional<Objection> endangersDoubted(FollowUp step, ReloadPlan plan) {
+        if (step.kind() != Kind.HEAL || !Repair.endangersDoubted(plan, s.open(), s.now())) {
             return Optional.empty();
         }
         return Optional.of(
-                new Objection.Relapse(s.troubled() ? Optional.of(why) : Optional.empty()));
+                new Objection.EndangersDoubted(
+                        plan.mounts().stream().map(m -> m.path().value()).toList()));
+    }
+
+    private Optional<Objection> spreads(ReloadPlan plan) {
+        return Repair.spreadBy(plan, s.now(), s::counts)
+                .<Objection>map(f -> new Objection.SpreadsToMounts(f, s.here()))
+                .or(() ->
+                        Repair.spreadToNodesBy(plan, s.now(), s.open())
+                                .map(f -> new Objection.SpreadsToNodes(f, s.here())));
+    }
+
+    /// The memory lacks a failure that somebody else has caused.
+    private Optional<Objection> downElsewhere(FollowUp step) {
+        if (step.kind() != Kind.DUE) {
+            return Optional.empty();
+        }
+        Set<Plugin> started = new HashSet<>();
+        for (MountPath path : Situation.mountsOf(List.of(step))) {
+            if (s.now().mount(path).map(Assessed::next).orElse(null)
+                            instanceof NextStart.Row(Plugin row, _)
+                    && !row.builtin()) {
+                started.add(row);
+            }
+        }
+        for (Assessed other : s.now().mounts()) {
+            if (other.down()
+                    && !other.tainted()
+                    && other.next() instanceof NextStart.Row(Plugin row, _)
+                    && started.contains(row)) {
+                return Optional.of(
+                        new Objection.DownElsewhere(row.fullName(), other.mount().path()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Objection> historyUnread(FollowUp step) {
+        String why = s.now().failures().unread();
+        if (step.kind() != Kind.CONTINUE || why.isEmpty() || !s.troubled()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Objection.HistoryUnread(why));
+    }
+
+    private Optional<Objection> leftSet(FollowUp step) {
+        if (step.kind() != Kind.DUE || s.hasSeries()) {
+            return Optional.empty();
+        }
+        Set<MountPath> mounts = Situation.mountsOf(List.of(step));
+        List<Assessed> due =
+                s.mounts().stream().filter(a -> mounts.contains(a.mount().path())).toList();
+        return s.past().leftSet(due).stream().findFirst().map(Objection.LeftSet::new);
+    }
+
+    private Optional<Objection> tooFewReports(FollowUp step) {
+        if (!step.repairs()
+                || !s.hasSeries()
+                || s.run().reports().all().isEmpty()
+                || s.run().reportedErrors() > 0) {
+            return Optional.empty();
+        }
+        return s.open().stream()
+                .filter(f -> f.reported() && Situation.reloads(s.run().plan(), f.mount()))
+                .findFirst()
+                .map(f -> new Objection.TooFewReports(f, s.here()));
+    }
+
+    private Optional<Objection> failedTwice(FollowUp step, ReloadPlan plan) {
+        if (!s.hasSeries()) {
+            return Optional.empty();
+        }
+        // A move of connections has no series, so its plan remembers the first attempt.
+        boolean connection =
+                step.repairs()
+                        && ConnectionResults.unanswered(s.run()).stream()
+                                .anyMatch(PlannedConnection::failed);
+        boolean mount =
+                attempts.repeatedBy(plan).isPresent()
+                        && !new RunCures(s).copied(planner.files(s.run(), plan));
+        return connection || mount ? Optional.of(new Objection.FailedTwice()) : Optional.empty();
+    }
+
+    private Optional<Objection> needsNewerBuild(FollowUp step) {
+        return step.repairs() && s.hasSeries() && new RunCures(s).needsNewerBuild()
+                ? Optional.of(new Objection.NeedsNewerBuild())
+                : Optional.empty();
+    }
+
+    private Optional<Objection> staysActive(FollowUp step) {
+        if (!(step instanceof NextStep next) || step.kind() != Kind.STEP_DOWN) {
+            return Optional.empty();
+        }
+        String node = next.nodes().getFirst().name();
+        return Stream.concat(s.watched().stream(), s.past().recent().stream())
+                .filter(run -> run.plan().stepsDown())
+                .findFirst()
+                .filter(run ->
+                        run.takenOver().filter(t -> t.node().equals(node)).isPresent()
+                                && run.nodes().getFirst().name().equals(node))
+                .map(_ -> new Objection.StaysActive(node));
+    }
+
+    /// The rest of a way back concerns only mounts that run its build already.
+    private Optional<Objection> relapse(FollowUp step, ReloadPlan back) {
+        if (step.kind() != Kind.GO_BACK || !s.hasSeries() || s.wentBack()) {
+            return Optional.empty();
+        }
+        return DownBefore.of(s, back)
+                .map(DownBefore::sentence)
+                .or(() -> nothingWorks(back) ? Optional.empty() : failedEarlier(back))
+                .map(why ->
+                        new Objection.Relapse(s.troubled() ? Optional.of(why) : Optional.empty()));
+    }
+
+    private Optional<String> failedEarlier(ReloadPlan back) {
+        FailedReloads known = s.now().failures();
+        return Repair.repeatedBy(back, known)
+                .map(f ->
+                        "Going back would start %s %s, which has failed for %s."
+                                .formatted(f.plugin(), f.tried().label(), f.subject(s.here())))
+                .or(() -> Optional.of(known.unread()).filter(why -> !why.isEmpty()));
     }
 
     /// Returns true if all that a way back reaches has just failed, so that no build can make it worse.
@@ -189,5 +288,32 @@ final class Objections {
                         .map(d -> d.result().connection())
                         .collect(Collectors.toSet());
         return back.connections().stream().allMatch(c -> down.contains(c.config()));
+    }
+
+    /// A plan that sets another version brings that to the standbys too. Their restart waits for a failure at another node.
+    private Optional<Objection> missedVersion(ReloadPlan plan) {
+        String version = plan.choice().version();
+        List<String> standbys =
+                plan.mounts().stream()
+                        .filter(m -> version == null || version.equals(m.configuredVersion()))
+                        .flatMap(m -> s.now().mount(m.path()).stream())
+                        .flatMap(a -> a.missedBy().stream())
+                        .distinct()
+                        .filter(name -> plan.nodes().stream().anyMatch(n -> n.name().equals(name)))
+                        .toList();
+        if (standbys.isEmpty() || !s.traits().standbyLearnsTune()) {
+            return Optional.empty();
+        }
+        Optional<FailedReload> elsewhere =
+                s.open().stream()
+                        .filter(f ->
+                                !standbys.contains(f.node().name())
+                                        && !f.ofNeighbor()
+                                        && Repair.starts(plan, f))
+                        .findFirst();
+        return Optional.of(
+                elsewhere.isPresent()
+                        ? new Objection.SpreadsToNodes(elsewhere.get(), s.here())
+                        : new Objection.StandbysMissedVersion(standbys));
     }
 }

@@ -6,17 +6,27 @@ import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.PendingVersions;
-import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.NextStart;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /// Answers when the steps of a rule are the ones to recommend, once all steps have been tried out.
 record Outlook(Situation s, List<TriedStep> tried) {
 
     /// Returns true if the new version works nowhere, or if its repair has failed too.
     boolean hopeless() {
-        return !onlyTainted()
-                && ((s.failedEverywhere() && !onlyUnsaved()) || s.series().failedAgain());
+        return !onlyTainted() && ((s.failedEverywhere() && !onlyUnsaved()) || failedTwice());
+    }
+
+    private boolean failedTwice() {
+        return tried.stream()
+                .anyMatch(t ->
+                        t.step().kind() != Kind.GO_BACK
+                                && t.objections().contains(new Objection.FailedTwice()));
     }
 
     boolean connectionsDown() {
@@ -24,7 +34,10 @@ record Outlook(Situation s, List<TriedStep> tried) {
     }
 
     boolean connectionsUnanswered() {
-        return !connectionsDown() && !ConnectionResults.unanswered(s.run()).isEmpty();
+        return s.hasSeries()
+                && s.hasConnections()
+                && !connectionsDown()
+                && !ConnectionResults.unanswered(s.run()).isEmpty();
     }
 
     boolean connectionsOpen() {
@@ -42,7 +55,7 @@ record Outlook(Situation s, List<TriedStep> tried) {
     }
 
     boolean givenUp() {
-        return clear() && s.series().wentBack();
+        return clear() && s.wentBack();
     }
 
     /// Returns true if the move of connections has worked for one.
@@ -54,7 +67,8 @@ record Outlook(Situation s, List<TriedStep> tried) {
 
     /// Returns true if the server has refused the only run, and nothing has changed. That cause has to be removed first.
     boolean refused() {
-        return Recommendation.refused(s.run())
+        return s.watched().filter(Recommendation::refused).isPresent()
+                && !s.scopeRefused()
                 && !down()
                 && !leftSet()
                 && s.series().earlier().isEmpty();
@@ -62,18 +76,26 @@ record Outlook(Situation s, List<TriedStep> tried) {
 
     /// Returns true if no step may be recommended before a check.
     boolean waits() {
-        ReloadRun run = s.run();
         // The count may be wrong, so a missing report is no reason to go back.
         boolean reportsMissing =
-                run.reports().unconfirmed()
-                        && run.verdict().orElseThrow().detail() == Verdict.Detail.UNCONFIRMED
+                s.reportsUnconfirmed()
+                        && s.run().verdict().orElseThrow().detail() == Verdict.Detail.UNCONFIRMED
                         && !down();
         return reportsMissing || tried.stream().anyMatch(t -> t.holds(Objection.Holds.EVERYTHING));
     }
 
     /// Returns true if something needs attention, also if no step helps.
     boolean open() {
-        return !s.damage().none() || connectionsDown() || held() || (leftSet() && s.troubled());
+        return !s.damage().none()
+                || connectionsDown()
+                || held()
+                || (leftSet() && s.troubled())
+                || withheld();
+    }
+
+    /// Returns true if a way back that has an objection is all that is left after a bad run.
+    private boolean withheld() {
+        return s.troubled() && tried.stream().anyMatch(t -> t.offered() && !t.unopposed());
     }
 
     private boolean down() {
@@ -85,8 +107,25 @@ record Outlook(Situation s, List<TriedStep> tried) {
     }
 
     private boolean leftSet() {
-        return PendingVersions.of(s.run()).entries().stream()
-                .anyMatch(PendingVersions.Entry::pending);
+        boolean seen =
+                s.watched().stream()
+                        .flatMap(run -> PendingVersions.of(run).entries().stream())
+                        .anyMatch(PendingVersions.Entry::pending);
+        return seen || (s.hasSeries() && isOnlySetSomewhere());
+    }
+
+    private boolean isOnlySetSomewhere() {
+        Map<MountLocation, String> set = new HashMap<>();
+        s.mounts()
+                .forEach(a ->
+                        set.put(
+                                a.location(),
+                                a.next() instanceof NextStart.NoRow gone ? gone.version() : ""));
+        return s.mounts().stream().anyMatch(Assessed::due)
+                || s.now().snapshot().external().rows().stream()
+                        .anyMatch(row ->
+                                !List.of("", row.running().version())
+                                        .contains(set.getOrDefault(row.mount(), "")));
     }
 
     /// Returns true if the mounts have started, and only can't save. They can't with the earlier version either.
@@ -95,7 +134,7 @@ record Outlook(Situation s, List<TriedStep> tried) {
                 tried.stream()
                         .filter(TriedStep::unopposed)
                         .map(TriedStep::step)
-                        .filter(step -> !ConnectionRules.proposed(step, s.run()))
+                        .filter(step -> !ConnectionRules.proposed(step, s))
                         .toList();
         return steps.stream().anyMatch(step -> step.kind() == Kind.STEP_DOWN)
                 && steps.stream().noneMatch(FollowUp::repairs);
@@ -103,6 +142,8 @@ record Outlook(Situation s, List<TriedStep> tried) {
 
     /// Returns true if only tainted mounts are down. They say nothing about the version, and going back doesn't repair them.
     private boolean onlyTainted() {
-        return !s.damage().none() && !down() && s.run().cells().counts().failed() == 0;
+        return !s.damage().none()
+                && !down()
+                && s.lastRun().filter(run -> run.cells().counts().failed() > 0).isEmpty();
     }
 }

@@ -13,10 +13,11 @@ import dev.reseat.vault.snapshot.FailedReload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /// Chooses the manual steps that come before a step which can be sent.
-record Preparations(Situation s, ManualSteps manualSteps, StepPlanner planner) {
+record Preparations(Situation s, StepPlanner planner) {
 
     /// @param note says why a manual step isn't needed any more
     record Needed(List<ManualStep> steps, Optional<String> note) {
@@ -30,26 +31,39 @@ record Preparations(Situation s, ManualSteps manualSteps, StepPlanner planner) {
     Needed of(FollowUp step, ReloadPlan plan) {
         Needed own = byKind(step, plan);
         List<ManualStep> all = new ArrayList<>(own.steps());
+        // Its plan stops until the nodes can start the build, so that has to be said in any case.
+        if (all.isEmpty()) {
+            plan.checks().stream()
+                    .filter(Check::fails)
+                    .forEach(c ->
+                            all.add(
+                                    new ManualStep(
+                                            ManualStep.Kind.REMOVE_CAUSE, c.text(), c.command())));
+        }
         for (Check unseen : plan.unseenNodeChecks()) {
             all.add(
                     plan.reporting().applies()
                             ? ManualSteps.withoutReports(plan.reporting())
                             : reachNodes(unseen, plan));
         }
-        if (step.kind() == Kind.CONTINUE && s.run().reports().unconfirmed()) {
+        // The user of a later command may have another token.
+        plan.checks().stream()
+                .filter(Check::denied)
+                .forEach(c -> all.add(new ManualStep(ManualStep.Kind.SIGN_IN, c.text())));
+        if (step.kind() == Kind.CONTINUE && s.reportsUnconfirmed()) {
             all.add(ManualSteps.withoutReports(plan.reporting()));
         }
         return new Needed(all, own.note());
     }
 
     private Needed byKind(FollowUp step, ReloadPlan plan) {
-        List<ManualStep> restart = manualSteps.missedSetting().stream().toList();
         return switch (step.kind()) {
-            case CONTINUE -> Needed.of(restart);
+            case CONTINUE -> Needed.NOTHING;
+            case DUE -> byState(step);
             case GO_BACK ->
                     checkFiles(plan, c -> c.code() == Check.Code.WAY_BACK_UNCHECKED && c.risk());
             case STEP_DOWN -> checkFiles(plan, c -> c.code() == Check.Code.SUCCESSOR_NEEDS_FILES);
-            case HEAL, RETRY -> restart.isEmpty() ? beforeRepair(step, plan) : Needed.of(restart);
+            case HEAL, RETRY -> isOfSeries(step) ? beforeRepair(step, plan) : byState(step);
         };
     }
 
@@ -62,27 +76,49 @@ record Preparations(Situation s, ManualSteps manualSteps, StepPlanner planner) {
                         .toList());
     }
 
+    /// Returns true if a repair is for what the series has broken.
+    private boolean isOfSeries(FollowUp step) {
+        if (!s.hasSeries() || step.kind() == Kind.RETRY) {
+            return s.hasSeries();
+        }
+        Set<MountPath> mounts = Situation.mountsOf(List.of(step));
+        return s.openHere().anyMatch(f -> mounts.contains(f.mount().path()))
+                || (s.watched().isPresent()
+                        && s.down(_ -> true).stream().anyMatch(mounts::contains));
+    }
+
+    private Needed byState(FollowUp step) {
+        Set<MountPath> mounts = Situation.mountsOf(List.of(step));
+        return Needed.of(
+                s.mounts().stream()
+                        .filter(a -> (a.down() || a.failed()) && mounts.contains(a.mount().path()))
+                        .flatMap(a -> new ManualSteps(s).cause(a).stream())
+                        .limit(1)
+                        .toList());
+    }
+
     private Needed beforeRepair(FollowUp step, ReloadPlan plan) {
+        RunCures cures = new RunCures(s);
         List<FailedReload> halfStarted =
                 s.open().stream()
                         .filter(f -> f.halfStarted() && Situation.reloads(plan, f.mount()))
                         .toList();
         if (!halfStarted.isEmpty() && s.damage().none()) {
-            return Needed.of(List.of(manualSteps.beforeRestartOf(halfStarted)));
+            return Needed.of(List.of(cures.beforeRestartOf(halfStarted)));
         }
         if (!(step instanceof NextStep reload) || ConnectionRules.proposed(step, s.run())) {
-            return Needed.of(manualSteps.connections().stream().toList());
+            return Needed.of(cures.connections().stream().toList());
         }
         // A successful repair shows that the cause is gone, unless a mount is down elsewhere.
         boolean mended = !s.troubled() && s.damage().none() && noneDown(reload.mounts());
         if (mended || s.onlyUnanswered()) {
             return Needed.NOTHING;
         }
-        ProgramFiles found = planner.files(plan);
-        if (manualSteps.copied(found)) {
-            return new Needed(List.of(), Optional.of(manualSteps.copiedTo(reload)));
+        ProgramFiles found = planner.files(s.run(), plan);
+        if (cures.copied(found)) {
+            return new Needed(List.of(), Optional.of(cures.copiedTo(reload)));
         }
-        return Needed.of(List.of(manualSteps.before(reload, found)));
+        return Needed.of(List.of(cures.before(reload, found)));
     }
 
     private boolean noneDown(List<MountPath> mounts) {

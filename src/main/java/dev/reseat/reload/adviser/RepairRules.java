@@ -13,6 +13,7 @@ import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.ServerTraits.Standbys;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -33,21 +35,24 @@ final class RepairRules {
 
     /// Makes another node active. A reload would bring mounts back only until they can't save either.
     static List<FollowUp> cannotSave(Situation s) {
-        ReloadRun run = s.run();
-        List<MountPath> unsaved =
-                run.cells().counts().failed() == 0
-                        ? List.of()
-                        : run.placedCells()
-                                .filter(p -> run.cannotSave(p.place()))
-                                .map(p -> p.mount().path())
-                                .distinct()
-                                .toList();
-        if (unsaved.isEmpty()) {
+        Stream<MountPath> shown =
+                s.mounts().stream()
+                        .filter(a -> a.state() instanceof MountState.CannotSave)
+                        .map(a -> a.mount().path());
+        Stream<MountPath> seen =
+                s.watched().stream()
+                        .filter(run -> run.cells().counts().failed() > 0)
+                        .flatMap(run -> run.placedCells().filter(p -> run.cannotSave(p.place())))
+                        .map(p -> p.mount().path());
+        List<MountPath> unsaved = Stream.concat(seen, shown).distinct().toList();
+        Optional<PlannedNode> active =
+                s.active().or(() -> s.watched().map(run -> PlannedNode.activeOf(run.nodes())));
+        if (unsaved.isEmpty() || active.isEmpty()) {
             return List.of();
         }
-        PlannedNode active = s.active().orElseGet(() -> PlannedNode.activeOf(run.nodes()));
         return List.of(
-                new NextStep(Kind.STEP_DOWN, unsaved, ReloadScope.LOCAL, List.of(active), null));
+                new NextStep(
+                        Kind.STEP_DOWN, unsaved, ReloadScope.LOCAL, List.of(active.get()), null));
     }
 
     /// Reloads what is down, at its nodes.
@@ -89,7 +94,9 @@ final class RepairRules {
             return List.of();
         }
         List<MountPath> mounts = Situation.mountsOf(each).stream().sorted().toList();
-        if (s.run().plan().reporting().applies()) {
+        if (s.lastRun()
+                .map(run -> run.plan().reporting().applies())
+                .orElse(s.traits().standbys() == Standbys.SHOW_REPLICATED_STATE)) {
             return s.following(List.of(NextStep.healGlobally(mounts)));
         }
         return s.following(
@@ -119,24 +126,25 @@ final class RepairRules {
 
     private static List<NextStep> seenDown(Situation s) {
         Map<PlannedNode, List<MountPath>> needed = new LinkedHashMap<>();
-        ReloadRun run = s.run();
-        ReloadPlan plan = run.plan();
-        boolean standbysReload = plan.traits().standbys() == Standbys.ANSWER_FOR_THEMSELVES;
-        for (int n = 0; n < run.nodes().size(); n++) {
-            PlannedNode node = run.nodes().get(n);
-            if (node.unseen() == null && plan.followsActive()) {
+        boolean follows = s.run().plan().followsActive();
+        boolean standbysReload = s.traits().standbys() == Standbys.ANSWER_FOR_THEMSELVES;
+        List<PlannedNode> watched = s.watched().map(ReloadRun::nodes).orElse(List.of());
+        for (int n = 0; n < watched.size(); n++) {
+            PlannedNode node = watched.get(n);
+            if (node.unseen() == null && follows) {
                 needed.put(s.active().orElse(node), s.down(_ -> true));
             } else if (node.unseen() == null && (n == 0 || standbysReload)) {
                 needed.put(node, s.down(p -> p.node().equals(node.name())));
             }
         }
-        // Mounts can be down at nodes outside the plan, for example after a step-down.
-        Set<NodeAddress> planned =
-                plan.nodes().stream().map(PlannedNode::asked).collect(Collectors.toSet());
+        // Mounts can be down at nodes that the run hasn't watched, for example after a step-down.
+        Set<NodeAddress> covered =
+                watched.stream().map(PlannedNode::asked).collect(Collectors.toSet());
         for (Node node : s.nodes()) {
-            if (!plan.followsActive()
+            if ((!follows || watched.isEmpty())
                     && (standbysReload || node.active())
-                    && !planned.contains(node.asked())) {
+                    && !node.unrouted()
+                    && !covered.contains(node.asked())) {
                 needed.put(PlannedNode.of(node), s.down(p -> p.node().equals(node.name())));
             }
         }

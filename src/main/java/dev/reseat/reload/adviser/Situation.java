@@ -2,6 +2,7 @@ package dev.reseat.reload.adviser;
 
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.FollowUp;
@@ -10,6 +11,7 @@ import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.advice.WayBack;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.RefusedScope;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.vault.address.Namespace;
@@ -17,49 +19,179 @@ import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.Balancing;
+import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.traits.ServerTraits;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The facts that advice is about, each computed once.
+/// The facts that advice is about, each computed once. They come from a run that has just been watched or checked, and otherwise
+/// from a reading of the cluster.
 final class Situation {
 
     private final Assessment now;
-    private final RunSeries series;
+    private final List<Assessed> mounts;
+    private final Optional<RunSeries> series;
+    private final Optional<ReloadRun> watched;
+    private final PastRuns past;
+    private final List<FailedReload> open;
     private final Damage damage;
     private final ConnectionResults connections;
-    private final List<FailedReload> open;
     private final List<PlannedMount> moved;
 
-    Situation(Assessment now, RunSeries series) {
+    private Situation(
+            Assessment now,
+            List<Assessed> mounts,
+            Optional<RunSeries> series,
+            boolean watched,
+            PastRuns past) {
         this.now = now;
+        this.mounts = mounts;
         this.series = series;
-        this.damage = Damage.of(series.last());
-        this.connections = ConnectionResults.of(series.last());
-        this.open = series.open(now).toList();
-        this.moved = WayBack.moved(series);
+        this.watched = series.map(RunSeries::last).filter(_ -> watched);
+        this.past = past;
+        this.open = series.map(s -> s.open(now)).orElseGet(this::openOfMounts).toList();
+        this.damage = this.watched.map(this::damageSince).orElseGet(this::damageNow);
+        this.connections =
+                lastRun()
+                        .filter(_ -> hasConnections())
+                        .map(ConnectionResults::of)
+                        .orElse(new ConnectionResults(List.of(), List.of()));
+        this.moved = series.map(WayBack::moved).orElse(List.of());
+    }
+
+    /// Describes the end of a run. The states of its mounts count if they were read since, and the series has had trouble.
+    static Situation after(RunSeries series, Assessment now) {
+        ReloadRun run = series.last();
+        Optional<Instant> read = now.snapshot().everywhere().whenRead();
+        boolean current =
+                read.filter(at -> run.endedAt().filter(at::isAfter).isPresent()).isPresent();
+        List<Assessed> mounts =
+                current && !series.isOneGoodRun()
+                        ? Adviser.needingAttention(now, series.paths())
+                        : List.of();
+        return new Situation(now, mounts, Optional.of(series), true, PastRuns.NONE);
+    }
+
+    /// Describes mounts by a reading, with the series that has left them so, if there is one.
+    static Situation of(
+            Assessment now, List<Assessed> mounts, Optional<RunSeries> series, PastRuns past) {
+        return new Situation(now, mounts, series, false, past);
+    }
+
+    private Stream<FailedReload> openOfMounts() {
+        Set<MountLocation> own =
+                mounts.stream().map(Assessed::location).collect(Collectors.toSet());
+        return now.failures().open().filter(f -> own.contains(f.mount()));
+    }
+
+    /// Adds to a run's findings what a later reading shows, because a run probes only what it may have harmed.
+    private Damage damageSince(ReloadRun run) {
+        Damage own = Damage.of(run);
+        Instant newest = run.newest().map(ReloadEvent::at).orElse(Instant.MAX);
+        if (now.snapshot().everywhere().whenRead().filter(at -> !at.isBefore(newest)).isEmpty()) {
+            return own;
+        }
+        Set<List<Object>> known = new HashSet<>();
+        return new Damage(
+                Stream.concat(own.places().stream(), damageNow().places().stream())
+                        .filter(p -> known.add(List.of(p.mount(), p.node())))
+                        .toList());
+    }
+
+    private Damage damageNow() {
+        Set<MountLocation> own =
+                mounts.stream()
+                        .filter(Assessed::down)
+                        .map(Assessed::location)
+                        .collect(Collectors.toSet());
+        Balancing balancing = Balancing.of(now.snapshot());
+        List<ReloadEvent.DownMount> down = new ArrayList<>();
+        for (ExternalMounts.Row row : now.snapshot().external().rows()) {
+            if (!row.down().isEmpty() && own.contains(row.mount())) {
+                String node =
+                        nodes().stream()
+                                .filter(n -> n.asked().equals(row.node()))
+                                .map(balancing::answering)
+                                .findFirst()
+                                .orElse(row.node().value());
+                down.add(new ReloadEvent.DownMount(row.mount(), node, row.down()));
+            }
+        }
+        if (series.isPresent()) {
+            return Damage.of(run(), down);
+        }
+        return new Damage(
+                down.stream()
+                        .map(d ->
+                                new Damage.Place(
+                                        d.mount(), d.node(), Damage.Part.NOT_PLANNED, d.words()))
+                        .toList());
+    }
+
+    /// Returns true if the last run's results of database connections still hold.
+    boolean hasConnections() {
+        return watched.isPresent() || open.stream().anyMatch(FailedReload::ofConnection);
     }
 
     Assessment now() {
         return now;
     }
 
-    RunSeries series() {
-        return series;
+    /// The mounts whose state needs attention.
+    List<Assessed> mounts() {
+        return mounts;
     }
 
+    boolean hasSeries() {
+        return series.isPresent();
+    }
+
+    /// Only for rules that need a series.
+    RunSeries series() {
+        return series.orElseThrow();
+    }
+
+    /// Only for rules that need a series.
     ReloadRun run() {
-        return series.last();
+        return series().last();
+    }
+
+    List<ReloadRun> runs() {
+        return series.map(RunSeries::runs).orElse(List.of());
+    }
+
+    Optional<ReloadRun> lastRun() {
+        return series.map(RunSeries::last);
+    }
+
+    /// The last run, if its own observations are the newest ones.
+    Optional<ReloadRun> watched() {
+        return watched;
+    }
+
+    PastRuns past() {
+        return past;
     }
 
     Namespace here() {
-        return run().plan().origin().namespace();
+        return lastRun()
+                .map(run -> run.plan().origin().namespace())
+                .orElse(now.snapshot().namespace());
+    }
+
+    ServerTraits traits() {
+        return lastRun().map(run -> run.plan().traits()).orElse(now.snapshot().traits());
     }
 
     List<Node> nodes() {
@@ -83,9 +215,23 @@ final class Situation {
         return open.stream().filter(f -> f.mount().namespace().equals(here()));
     }
 
-    /// Returns true if the last run has ended badly.
+    /// Returns true if a note or a lost answer of the memory belongs to this situation.
+    boolean counts(FailedReload failure) {
+        return series.map(s -> s.caused(failure))
+                .orElse(failure.recentAt(now.snapshot().begunAt()));
+    }
+
+    /// Returns false if the last run has ended well.
     boolean troubled() {
-        return AttentionNeeded.after(run());
+        return lastRun().map(AttentionNeeded::after).orElse(true);
+    }
+
+    boolean wentBack() {
+        return series.filter(RunSeries::wentBack).isPresent();
+    }
+
+    boolean reportsUnconfirmed() {
+        return lastRun().filter(run -> run.reports().unconfirmed()).isPresent();
     }
 
     /// Returns true if only answers are lost. That has no cause which the user could remove.
@@ -95,6 +241,9 @@ final class Situation {
 
     /// Returns true if the new version works nowhere. At chosen nodes it may work elsewhere, and a step-down tries none.
     boolean failedEverywhere() {
+        if (series.isEmpty() || (watched.isEmpty() && open.isEmpty())) {
+            return false;
+        }
         ReloadRun run = run();
         return run.verdict().orElseThrow().word() == Verdict.Word.FAILED
                 && !run.plan().mounts().isEmpty()
@@ -123,16 +272,27 @@ final class Situation {
     /// Finds the node that is active by the cluster's own list. Empty if the run has seen a newer change.
     Optional<PlannedNode> active() {
         Optional<Instant> read = now.snapshot().nodes().whenRead();
-        if (run().takenOver().filter(t -> read.filter(t.at()::isBefore).isEmpty()).isPresent()) {
+        if (watched.flatMap(ReloadRun::takenOver)
+                .filter(t -> read.filter(t.at()::isBefore).isEmpty())
+                .isPresent()) {
             return Optional.empty();
         }
         return nodes().stream().filter(Node::active).map(PlannedNode::of).findFirst();
     }
 
-    /// Tells steps what their move has done so far.
+    /// Returns true if a policy has refused a run of the series for its scope, and would refuse each step like it.
+    boolean scopeRefused() {
+        return runs().stream().anyMatch(run -> RefusedScope.globally(run, now).isPresent());
+    }
+
+    /// Tells steps what their move has done so far, and which scope the server takes.
     List<FollowUp> following(List<NextStep> steps) {
         Set<MountPath> down = Set.copyOf(down(_ -> true));
-        return steps.stream().<FollowUp>map(s -> s.following(moved, down)).toList();
+        boolean global = scopeRefused();
+        return steps.stream()
+                .map(s -> global ? s.global() : s)
+                .<FollowUp>map(s -> s.following(moved, down))
+                .toList();
     }
 
     /// Returns the mounts that some steps name.

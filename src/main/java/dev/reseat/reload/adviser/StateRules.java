@@ -1,9 +1,9 @@
 package dev.reseat.reload.adviser;
 
-import dev.reseat.reload.FailoverCandidates;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadChoice.Pinning;
 import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.advice.WayBack;
@@ -20,46 +20,95 @@ import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.ServerTraits;
 import dev.reseat.vault.traits.ServerTraits.Standbys;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
-/// Proposes steps for mounts without a run, by their state.
+/// Proposes steps by the state of a mount, whoever has caused it. Each rule is in the list of [Adviser].
 public final class StateRules {
+
+    /// Limits the mounts whose history is searched for a way back.
+    private static final int SEARCHED = 50;
 
     private StateRules() {}
 
-    /// Returns what repairs a mount at single nodes: a reload, or a step-down if it can't save. Empty if the whole cluster needs a
-    /// reload, or if it wouldn't help.
-    public static Optional<NextStep> heal(Assessment now, Assessed mount) {
-        ServerTraits traits = now.snapshot().traits();
-        boolean unsaved = mount.state() instanceof MountState.CannotSave;
+    /// Reloads what is down or has failed, unless a series has a repair or its rest reloads the mount.
+    static List<FollowUp> broken(Situation s, List<FollowUp> urgent) {
+        if (!urgent.isEmpty() || s.mounts().isEmpty()) {
+            return List.of();
+        }
+        Set<MountPath> rest = s.hasSeries() ? Situation.mountsOf(MoveRules.halfDone(s)) : Set.of();
+        return reload(
+                Kind.HEAL,
+                s,
+                a ->
+                        isBroken(a)
+                                && !(a.next() instanceof NextStart.NoRow)
+                                && !rest.contains(a.mount().path()));
+    }
+
+    private static boolean isBroken(Assessed mount) {
+        return switch (mount.state()) {
+            case MountState.Down down -> !down.tainted();
+            case MountState.LastReloadFailed _ -> true;
+            default -> mount.failed() && mount.unknown();
+        };
+    }
+
+    /// Reloads what doesn't run its version, once nothing else is left to do.
+    static List<FollowUp> due(Situation s, List<FollowUp> urgent) {
+        if (!urgent.isEmpty() || s.mounts().isEmpty() || MoveRules.unfinished(s)) {
+            return List.of();
+        }
+        return reload(
+                Kind.DUE, s, a -> a.due() && !isBroken(a) && !onlyRestartHelps(a, s.traits()));
+    }
+
+    static boolean onlyRestartHelps(Assessed mount, ServerTraits traits) {
+        return mount.state() instanceof MountState.Differs
+                && !mount.missedBy().isEmpty()
+                && !traits.standbyLearnsTune();
+    }
+
+    /// Mounts that need the same nodes share one reload.
+    private static List<FollowUp> reload(Kind kind, Situation s, Predicate<Assessed> which) {
+        Map<List<PlannedNode>, List<MountPath>> byNodes = new LinkedHashMap<>();
+        for (Assessed mount : s.mounts()) {
+            if (which.test(mount)) {
+                byNodes.computeIfAbsent(nodes(mount, s), _ -> new ArrayList<>())
+                        .add(mount.mount().path());
+            }
+        }
+        List<NextStep> steps = new ArrayList<>();
+        byNodes.forEach((nodes, mounts) ->
+                steps.add(
+                        nodes.isEmpty()
+                                ? NextStep.everywhere(kind, mounts, s.now().snapshot())
+                                : new NextStep(kind, mounts, ReloadScope.LOCAL, nodes, null)));
+        return s.following(steps);
+    }
+
+    /// Finds the nodes at which a mount needs a reload. Empty if the usual reload does that best.
+    private static List<PlannedNode> nodes(Assessed mount, Situation s) {
+        if (s.traits().standbys() == Standbys.SHOW_REPLICATED_STATE) {
+            return List.of();
+        }
         List<String> names =
                 switch (mount.state()) {
-                    case MountState.Down d when !d.everywhere() && !d.tainted() -> d.nodes();
-                    case MountState.Differs d when traits.standbyLearnsTune() -> d.nodes();
+                    case MountState.Down down when !down.everywhere() -> down.nodes();
+                    case MountState.Differs differs -> differs.nodes();
                     case MountState.LastReloadFailed _ ->
-                            clearingNodes(now, now.failuresOf(mount.location()));
+                            clearingNodes(s.now(), s.now().failuresOf(mount.location()));
                     default -> List.of();
                 };
-        List<PlannedNode> nodes =
-                now.snapshot().nodes().known().orElse(List.of()).stream()
-                        .filter(n -> unsaved ? n.active() : names.contains(n.name()))
-                        .map(PlannedNode::of)
-                        .toList();
-        return nodes.isEmpty()
-                        || mount.elsewhere()
-                        || (!unsaved && traits.standbys() == Standbys.SHOW_REPLICATED_STATE)
-                        || (unsaved && !new FailoverCandidates(now.snapshot()).any())
-                ? Optional.empty()
-                : Optional.of(
-                        new NextStep(
-                                unsaved ? Kind.STEP_DOWN : Kind.HEAL,
-                                List.of(mount.mount().path()),
-                                ReloadScope.LOCAL,
-                                nodes,
-                                null));
+        return s.nodes().stream()
+                .filter(n -> names.contains(n.name()))
+                .map(PlannedNode::of)
+                .toList();
     }
 
     /// Names the nodes whose reload ends these failures of one mount. Empty if the usual reload does that best.
@@ -82,22 +131,64 @@ public final class StateRules {
                 : names;
     }
 
-    /// Returns the way out of a mount that is down, or that can't start again because the catalog lacks its version. Whoever broke
-    /// it: it returns to a version that it ran, or moves to one that is registered in place of its own. Skips builds that have failed on it.
-    ///
-    /// @param ranWell builds that it is known to have run, the newest first
-    public static Optional<NextStep> revive(
-            Assessment now, Assessed mount, List<PluginBuild> ranWell) {
-        boolean gone = mount.next() instanceof NextStart.NoRow;
-        Stream<PluginBuild> builds =
-                Stream.concat(
-                        ranWell.stream(),
-                        gone ? versionsHighestFirst(now, mount.mount()).stream() : Stream.empty());
-        if (!(mount.down() || gone) || mount.tainted() || mount.elsewhere()) {
-            return Optional.empty();
-        }
-        List<MountPath> paths = List.of(mount.mount().path());
+    /// Leads a mount to another version if its own works nowhere, or has left the catalog.
+    static List<FollowUp> versionLost(Situation s) {
+        return revive(s, a -> a.next() instanceof NextStart.NoRow || worksNowhere(a));
+    }
 
+    /// A mount that is set to another version than it shows may not have tried that yet.
+    private static boolean worksNowhere(Assessed mount) {
+        boolean untried =
+                !mount.failed()
+                        && mount.next() instanceof NextStart.Row next
+                        && !next.plugin().build().equals(mount.mount().running());
+        return mount.state() instanceof MountState.Down down && down.everywhere() && !untried;
+    }
+
+    /// Leads a mount that is down on any node to another version.
+    static List<FollowUp> back(Situation s) {
+        return revive(s, Assessed::down);
+    }
+
+    /// A series has its own way back.
+    private static List<FollowUp> revive(Situation s, Predicate<Assessed> which) {
+        if (s.hasSeries()) {
+            return List.of();
+        }
+        Map<String, List<MountPath>> byVersion = new LinkedHashMap<>();
+        for (Assessed mount :
+                s.mounts().stream()
+                        .filter(which)
+                        .filter(a -> !a.tainted())
+                        .limit(SEARCHED)
+                        .toList()) {
+            otherVersion(mount, s)
+                    .ifPresent(v ->
+                            byVersion
+                                    .computeIfAbsent(v, _ -> new ArrayList<>())
+                                    .add(mount.mount().path()));
+        }
+        return s.following(
+                byVersion.entrySet().stream()
+                        .map(way ->
+                                NextStep.back(
+                                        way.getValue(),
+                                        new WayBack.To(way.getKey(), Pinning.KEEP),
+                                        s.now().snapshot()))
+                        .toList());
+    }
+
+    /// Finds a version that a mount has run, or one that is registered in place of its own. Skips builds that have failed on it.
+    private static Optional<String> otherVersion(Assessed mount, Situation s) {
+        Assessment now = s.now();
+        List<PluginBuild> builds = new ArrayList<>();
+        now.snapshot().external().rows().stream()
+                .filter(row -> row.mount().equals(mount.location()))
+                .forEach(row -> builds.add(row.running()));
+        builds.addAll(s.past().ranWell(mount.mount().path()));
+        if (mount.next() instanceof NextStart.NoRow) {
+            builds.addAll(versionsHighestFirst(now, mount.mount()));
+        }
         List<FailedReload> failed =
                 now.failures()
                         .ever()
@@ -105,12 +196,10 @@ public final class StateRules {
                                 f.mount().equals(mount.location())
                                         && f.isAbout(mount.mount().accessor()))
                         .toList();
-        return builds.filter(build -> failed.stream().noneMatch(f -> f.tried(build)))
+        return builds.stream()
+                .filter(build -> failed.stream().noneMatch(f -> f.tried(build)))
                 .flatMap(build -> WayBack.to(now, mount.mount(), build).stream())
-                .findFirst()
-                .map(version ->
-                        NextStep.back(
-                                paths, new WayBack.To(version, Pinning.KEEP), now.snapshot()));
+                .findFirst();
     }
 
     /// The registered versions of a mount's plugin, the highest first.
@@ -123,28 +212,5 @@ public final class StateRules {
                                 && !p.builtin())
                 .map(Plugin::build)
                 .toList();
-    }
-
-    /// Returns one reload that repairs all these mounts. Empty if they need different nodes, or the whole cluster.
-    ///
-    /// @param where selects the nodes to repair
-    public static Optional<NextStep> heal(
-            Assessment now, List<Assessed> mounts, Predicate<PlannedNode> where) {
-        List<List<PlannedNode>> nodes =
-                mounts.stream()
-                        .map(m ->
-                                heal(now, m).stream()
-                                        .flatMap(s -> s.nodes().stream())
-                                        .filter(where)
-                                        .toList())
-                        .distinct()
-                        .toList();
-        if (nodes.size() != 1 || nodes.getFirst().isEmpty()) {
-            return Optional.empty();
-        }
-        NextStep one = heal(now, mounts.getFirst()).orElseThrow();
-        List<MountPath> paths = mounts.stream().map(m -> m.mount().path()).toList();
-        return Optional.of(
-                new NextStep(one.kind(), paths, one.scope(), nodes.getFirst(), one.version()));
     }
 }

@@ -53,7 +53,8 @@ final class SkippedStandby {
                 && plan.origin().unlisted().isEmpty()
                 && !node.removedFrom(now.snapshot())
                 && node.in(now.snapshot()).filter(Node::active).isEmpty()
-                && plan.nodes().stream().noneMatch(n -> node.is(n.name(), n.asked()));
+                && (node.missingFrom(now.snapshot())
+                        || plan.nodes().stream().noneMatch(n -> node.is(n.name(), n.asked())));
     }
 
     /// Names the standbys on which the plan starts the failed build for a mount that works there.
@@ -71,7 +72,10 @@ final class SkippedStandby {
             return List.of();
         }
         return plan.nodes().stream()
-                .filter(n -> n.role() != NodeRole.ACTIVE && worksThere(mounts, n))
+                .filter(n ->
+                        n.role() != NodeRole.ACTIVE
+                                && !failure.node().is(n.name(), n.asked())
+                                && worksThere(mounts, n))
                 .map(PlannedNode::name)
                 .toList();
     }
@@ -97,7 +101,9 @@ final class SkippedStandby {
 
     private Check check(FailedReload failure, List<String> others) {
         String node = failure.node().name();
-        boolean runs = failure.node().in(now.snapshot()).filter(n -> !n.absent()).isPresent();
+        boolean runs =
+                failure.node().in(now.snapshot()).isPresent()
+                        && !failure.node().missingFrom(now.snapshot());
         String text =
                 "%s %s %s failed on %s, which this plan skips. If it fails on %s too, the cluster can stop. Remove the cause, and %s %s first."
                         .formatted(

@@ -41,6 +41,11 @@ public record Damage(List<Place> places) {
         return run.checkedAgain().map(c -> of(run, c.down(), false)).orElseGet(() -> atEnd(run));
     }
 
+    /// Sorts the mounts that a later reading shows as down by their part in a run.
+    public static Damage of(ReloadRun run, List<ReloadEvent.DownMount> down) {
+        return of(run, down, false);
+    }
+
     /// Collects what was down when the run ended.
     public static Damage atEnd(ReloadRun run) {
         return of(run, run.otherMounts().down(), run.cells().counts().down() > 0);

@@ -25,7 +25,7 @@ final class SilentNeighbors {
     private final ReloadRun run;
     private final List<FailedReload> failed;
     private final Set<MountLocation> withFailure;
-    private final Set<MountLocation> reloaded;
+    private final List<Success> succeeded;
 
     /// The mounts that need no further mention at a node.
     private final Set<DownMount.Key> told = new HashSet<>();
@@ -36,7 +36,7 @@ final class SilentNeighbors {
         this.run = run;
         this.failed = failed;
         this.withFailure = failed.stream().map(FailedReload::mount).collect(Collectors.toSet());
-        this.reloaded = succeeded.stream().map(Success::mount).collect(Collectors.toSet());
+        this.succeeded = succeeded;
         run.otherMounts().down().forEach(d -> told.add(d.key()));
         run.otherMounts().halfStarted().forEach(d -> told.add(d.key()));
     }
@@ -88,13 +88,25 @@ final class SilentNeighbors {
                 .isPresent();
     }
 
-    /// Lists the run's own failures of a version, and the earlier ones unless the run has started it well.
+    /// Lists the run's own failures of a version, and the earlier ones unless the run has started it well at their node.
     private List<Failure> failures(SharedProcess process) {
+        Set<MountLocation> started =
+                run.plan().mounts().stream()
+                        .filter(m -> starts(process, m))
+                        .map(run.plan()::locate)
+                        .collect(Collectors.toSet());
+        List<FailedReload.At> proved =
+                succeeded.stream()
+                        .filter(s -> started.contains(s.mount()))
+                        .map(Success::node)
+                        .distinct()
+                        .toList();
         List<Failure> all = new ArrayList<>(process.after(failed).failures());
-        if (run.plan().mounts().stream()
-                .noneMatch(m -> starts(process, m) && reloaded.contains(run.plan().locate(m)))) {
-            all.addAll(process.failures());
-        }
+        process.failures().stream()
+                .filter(f ->
+                        proved.stream()
+                                .noneMatch(node -> f.node().covers(node.name(), node.asked())))
+                .forEach(all::add);
         return all;
     }
 

@@ -1,15 +1,11 @@
 package dev.reseat.ui.details;
 
 import dev.reseat.reload.RunId;
-import dev.reseat.reload.advice.NextStep;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.text.NodeNames;
 import dev.reseat.vault.plugins.MountPath;
-import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.Node;
-import dev.reseat.vault.snapshot.NodeReports;
 import java.util.List;
-import java.util.Optional;
 
 /// The part of the details' model that their cards, links and buttons use.
 interface DetailsActions {
@@ -33,7 +29,4 @@ interface DetailsActions {
     boolean askingNodes();
 
     void copyReport(RunId run);
-
-    /// Returns the way back of a mount that is down, by what its nodes run and what past reloads have seen.
-    Optional<NextStep> wayBack(Assessed mount, NodeReports words);
 }

@@ -2,7 +2,7 @@ package dev.reseat.ui.details;
 
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
-import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.MountPath;
@@ -12,7 +12,10 @@ import java.util.List;
 public interface DetailsHost {
     void reload(List<MountPath> mounts);
 
-    void follow(NextStep step);
+    /// Plans a step of advice.
+    ///
+    /// @param recommended true if the adviser recommends the step, so that its plan stays blue
+    void follow(FollowUp step, boolean recommended);
 
     /// Plans to set mounts to another version and to reload them.
     void move(List<MountPath> mounts, String version);

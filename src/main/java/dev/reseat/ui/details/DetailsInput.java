@@ -19,6 +19,7 @@ record DetailsInput(
         Assessment assessment,
         NodeReports words,
         Optional<Uptime.Result> started,
+        AdviceSource advice,
         Instant now) {
     DetailsContent content() {
         Optional<? extends DetailsContent> content =
@@ -26,8 +27,8 @@ record DetailsInput(
                     case DetailsTarget.OfMount m ->
                             assessment
                                     .mount(m.path())
-                                    .map(x -> MountFacts.of(assessment, x, words));
-                    case DetailsTarget.OfPlugin p -> PluginFacts.of(assessment, p);
+                                    .map(x -> MountFacts.of(assessment, x, words, advice));
+                    case DetailsTarget.OfPlugin p -> PluginFacts.of(assessment, p, advice);
                     case DetailsTarget.OfNode n -> node(n);
                 };
         return content.isPresent() ? content.get() : MissingItem.of(opened, assessment.snapshot());
@@ -37,7 +38,7 @@ record DetailsInput(
     private Optional<? extends DetailsContent> node(DetailsTarget.OfNode wanted) {
         Optional<Node> node = node(assessment, wanted);
         if (node.isPresent() || assessment.snapshot().nodes() instanceof Part.Awaited<?>) {
-            return node.map(n -> NodeFacts.of(assessment, n, started, now));
+            return node.map(n -> NodeFacts.of(assessment, n, started, advice, now));
         }
         return MemberFacts.of(assessment.snapshot(), wanted.address());
     }

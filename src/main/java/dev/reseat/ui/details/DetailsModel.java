@@ -1,8 +1,6 @@
 package dev.reseat.ui.details;
 
 import dev.reseat.reload.RunId;
-import dev.reseat.reload.advice.NextStep;
-import dev.reseat.reload.adviser.StateRules;
 import dev.reseat.session.Connection;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
@@ -18,18 +16,16 @@ import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeNames;
 import dev.reseat.vault.plugins.MountPath;
-import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
-import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
-import dev.reseat.vault.snapshot.NodeReports;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
@@ -66,6 +62,7 @@ public final class DetailsModel implements DetailsActions {
     private final ObjectProperty<Optional<Connection>> connection =
             new SimpleObjectProperty<>(Optional.empty());
     private @Nullable DetailsHost host;
+    private Supplier<AdviceSource> advice = () -> AdviceSource.NONE;
     private Instant askedAt = Instant.EPOCH;
 
     record Shown(DetailsTarget opened, DetailsContent content) {
@@ -190,6 +187,7 @@ public final class DetailsModel implements DetailsActions {
                             assessment().get(),
                             reports.of(opened().get()),
                             uptime.get(),
+                            advice.get(),
                             askedAt));
         }
     }
@@ -204,15 +202,13 @@ public final class DetailsModel implements DetailsActions {
     /// Reads the history again. Call this when a run has started or ended.
     public void journalHasChanged() {
         history.again();
+        ask();
     }
 
-    @Override
-    public Optional<NextStep> wayBack(Assessed mount, NodeReports words) {
-        List<PluginBuild> ranWell =
-                Stream.concat(words.byBuild().keySet().stream(), history.get().ranWell().stream())
-                        .distinct()
-                        .toList();
-        return assessment().flatMap(now -> StateRules.revive(now, mount, ranWell));
+    /// Sets who advises. It is asked on the FX thread for each snapshot, and its source in the background.
+    public void adviseWith(Supplier<AdviceSource> source) {
+        advice = source;
+        ask();
     }
 
     Panel panel() {

@@ -1,7 +1,5 @@
 package dev.reseat.ui.details;
 
-import dev.reseat.reload.advice.NextStep;
-import dev.reseat.reload.adviser.StateRules;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.kit.card.TextLine;
@@ -22,7 +20,6 @@ import dev.reseat.vault.snapshot.ProcessKey;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// The details of a mount.
 ///
@@ -30,7 +27,6 @@ import java.util.stream.Stream;
 /// @param words the build that each node reports
 /// @param unlisted why the list of nodes is incomplete; empty if it is complete
 /// @param sharing other mounts of this namespace that may share its process
-/// @param heal the reload that repairs it at single nodes, if that is enough
 /// @param upgrade the newer version that it can move to
 /// @param first true if no other mount has a more serious problem
 record MountFacts(
@@ -43,12 +39,13 @@ record MountFacts(
         String unlisted,
         List<MountPath> sharing,
         ConnectionFacts connections,
-        Optional<NextStep> heal,
+        AdvisedSteps advice,
         Optional<String> upgrade,
         boolean first,
         ServerTraits traits)
         implements DetailsContent {
-    static MountFacts of(Assessment assessment, Assessed assessed, NodeReports words) {
+    static MountFacts of(
+            Assessment assessment, Assessed assessed, NodeReports words, AdviceSource advice) {
         boolean ignored =
                 assessed.mount().alwaysBuiltin() && !assessed.mount().configuredVersion().isEmpty();
         BadgeText order =
@@ -69,7 +66,7 @@ record MountFacts(
                 assessed.mount().plugin().equals("database") && !assessed.mount().path().isAuth()
                         ? ConnectionFacts.ofEngine(assessment.snapshot(), assessed.mount().path())
                         : ConnectionFacts.NONE,
-                StateRules.heal(assessment, assessed),
+                AdvisedSteps.of(advice, assessment, List.of(assessed)),
                 Reasoning.upgrade(assessment, assessed, words),
                 assessed.down() || assessment.down() == 0,
                 assessment.snapshot().traits());
@@ -161,27 +158,7 @@ record MountFacts(
         Card card =
                 Card.headline("details-why", Tone.NEUTRAL, reasoning.question())
                         .with(explanation.lines());
-        // where single nodes can be healed, the version works elsewhere
-        boolean heals = heal.isPresent();
-        Action.Kind kind = first && !heals ? Action.Kind.RECOMMENDED : Action.Kind.PLAIN;
-        Optional<Action> back = panel.revive(assessed, words, kind);
-        Optional<Action> repair = repair(panel, back.isPresent() && !heals);
-
-        return card.with(Stream.of(back, repair).flatMap(Optional::stream).toArray(Action[]::new));
-    }
-
-    /// The recommended reload. Where only a restart helps, there is none.
-    ///
-    /// @param instead true if another action is recommended
-    private Optional<Action> repair(Panel panel, boolean instead) {
-        boolean restart = assessed.state() instanceof MountState.Differs && heal.isEmpty();
-        if ((!assessed.needsReload() && heal.isEmpty()) || restart) {
-            return Optional.empty();
-        }
-        Action.Kind kind = first && !instead ? Action.Kind.RECOMMENDED : Action.Kind.PLAIN;
-        return Optional.of(
-                heal.map(step -> panel.heal(step, kind))
-                        .orElseGet(() -> panel.reload("details-reload", kind, List.of(path()))));
+        return advice.addTo(card, panel, first, reasoning.answer());
     }
 
     private static TextLine line(Reason reason) {
@@ -207,14 +184,14 @@ record MountFacts(
                         ? Action.Kind.RISKY
                         : Action.Kind.PLAIN;
         Action reload = panel.reload("details-reload", kind, mount);
-        if (heal.isPresent() && assessed.needsReload()) {
+        if (advice.reloadsAtNodes()) {
             String everywhere = Messages.text("details.reload.everywhere");
             return List.of(
                     new Action(
                             reload.id(), everywhere, reload.kind(), reload.about(), reload.run()),
                     select);
         }
-        return repair(panel, false).isPresent() ? List.of(select) : List.of(reload, select);
+        return advice.reloadsEverywhere() ? List.of(select) : List.of(reload, select);
     }
 
     /// Returns true if a test read can show whether it works.

@@ -5,7 +5,6 @@ import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.journal.ReportFormat;
 import dev.reseat.reload.journal.TouchedItem;
-import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.session.Connection;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
@@ -19,8 +18,6 @@ import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Site;
-import dev.reseat.vault.plugins.MountPath;
-import dev.reseat.vault.plugins.PluginBuild;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,8 +26,6 @@ import java.util.Optional;
 final class MountHistory extends BackgroundQuery<MountHistory.Result> {
     /// Limits the list to what is useful here. The Results screen has the rest.
     static final int MOST = PastBadges.AT_ONCE;
-
-    private static final int WHOLE = 5;
 
     private static final System.Logger LOG = System.getLogger(MountHistory.class.getName());
 
@@ -42,18 +37,16 @@ final class MountHistory extends BackgroundQuery<MountHistory.Result> {
     /// @param what the item; empty if none is shown
     /// @param read false before the first read
     /// @param trouble why the journal can't be read, as a sentence; empty if it can
-    /// @param ranWell builds with which a mount worked, the newest first
     record Result(
             Optional<Query> what,
             boolean read,
             List<Journal.Summary> runs,
             String trouble,
-            List<PluginBuild> ranWell,
             PastBadges badges) {
         static final Result NOTHING = unread(Optional.empty());
 
         static Result unread(Optional<Query> what) {
-            return new Result(what, false, List.of(), "", List.of(), PastBadges.NONE);
+            return new Result(what, false, List.of(), "", PastBadges.NONE);
         }
 
         /// Returns an empty card if the cluster doesn't name the item, because then the journal can't be searched for it.
@@ -116,32 +109,17 @@ final class MountHistory extends BackgroundQuery<MountHistory.Result> {
         try {
             List<Journal.Summary> runs =
                     services.history().touching(what.item(), what.site(), MOST);
-            List<ReloadRun> whole =
-                    ofMount(what)
-                            ? services.history()
-                                    .runs(runs.subList(0, Math.min(WHOLE, runs.size())))
-                                    .toList()
-                            : List.of();
             PastBadges badges = known.withNext(runs, services.history());
-            return new Result(
-                    Optional.of(what), true, runs, "", ranWell(what.item(), whole), badges);
+            return new Result(Optional.of(what), true, runs, "", badges);
         } catch (JournalException e) {
             LOG.log(System.Logger.Level.WARNING, "the journal could not be asked", e);
             String trouble = Messages.text("past.trouble", String.valueOf(e.getMessage()));
-            return new Result(
-                    Optional.of(what), true, List.of(), trouble, List.of(), PastBadges.NONE);
+            return new Result(Optional.of(what), true, List.of(), trouble, PastBadges.NONE);
         }
     }
 
     private static boolean ofMount(Query query) {
         return query.item().kind().equals("mount");
-    }
-
-    private static List<PluginBuild> ranWell(TouchedItem mount, List<ReloadRun> runs) {
-        return runs.stream()
-                .flatMap(run -> run.ranWell(new MountPath(mount.name())).stream())
-                .distinct()
-                .toList();
     }
 
     /// Shows the runs of an item, reading them if it is another one. An empty item clears the list.

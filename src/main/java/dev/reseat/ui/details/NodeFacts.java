@@ -1,8 +1,5 @@
 package dev.reseat.ui.details;
 
-import dev.reseat.reload.advice.NextStep;
-import dev.reseat.reload.advice.Repair;
-import dev.reseat.reload.adviser.StateRules;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.kit.card.Fact;
@@ -31,17 +28,21 @@ import java.util.stream.Stream;
 ///
 /// @param word explains which node's report counts for its builds
 /// @param bad the mounts that it doesn't run as it should, those that are down first
-/// @param heal the reload that repairs what is down here
+/// @param advice for those mounts
 record NodeFacts(
         Node node,
         BadgeText badge,
         List<Fact> facts,
         String word,
         List<Assessed> bad,
-        Optional<NextStep> heal)
+        AdvisedSteps advice)
         implements DetailsContent {
     static NodeFacts of(
-            Assessment assessment, Node node, Optional<Uptime.Result> anyNode, Instant now) {
+            Assessment assessment,
+            Node node,
+            Optional<Uptime.Result> anyNode,
+            AdviceSource advice,
+            Instant now) {
         List<Fact> started =
                 anyNode.filter(s -> s.node().equals(node.asked()))
                         .map(s -> s.facts(now))
@@ -54,16 +55,14 @@ record NodeFacts(
                         .filter(a ->
                                 a.state() instanceof MountState.Differs d
                                         && d.nodes().contains(node.name()));
+        List<Assessed> bad = Stream.concat(down.stream(), different).toList();
         return new NodeFacts(
                 node,
                 NodeBadge.of(node, assessment),
                 facts(assessment.snapshot(), node, started, now),
                 word(assessment, node, noWord),
-                Stream.concat(down.stream(), different).toList(),
-                StateRules.heal(
-                        assessment,
-                        Repair.curable(down).toList(),
-                        n -> n.name().equals(node.name())));
+                bad,
+                AdvisedSteps.of(advice, assessment, bad));
     }
 
     private static List<Fact> facts(
@@ -142,9 +141,7 @@ record NodeFacts(
                                         why.map(VaultFailure::words).orElse("")),
                                 TextLine.plain(own.isEmpty() ? "" : mounts))
                         .with(panel.some("details-mounts-more", bad, 6, panel::mount));
-        if (heal.isPresent()) {
-            card = card.with(panel.heal(heal.get(), Action.Kind.RECOMMENDED));
-        }
+        card = advice.addTo(card, panel, true, "");
         if (why.isPresent() && why.get() instanceof VaultFailure.NotAccepted) {
             String accept = Messages.text("details.accept");
             return card.with(

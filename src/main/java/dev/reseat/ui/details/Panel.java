@@ -1,10 +1,6 @@
 package dev.reseat.ui.details;
 
-import static java.util.stream.Collectors.joining;
-
-import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadTarget;
-import dev.reseat.reload.advice.NextStep;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Fact;
 import dev.reseat.ui.state.DetailsTarget;
@@ -13,14 +9,11 @@ import dev.reseat.ui.text.MountBadge;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
-import dev.reseat.vault.snapshot.NextStart;
-import dev.reseat.vault.snapshot.NodeReports;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -55,33 +48,6 @@ record Panel(DetailsActions model, ZoneId zone, Predicate<String> open) {
                         Fact.state(row.id(), row.name(), m.tone(), m.word(), m.why())
                                 .with(row.links().getFirst()))
                 .orElse(row);
-    }
-
-    Action heal(NextStep step, Action.Kind kind) {
-        String nodes = step.nodes().stream().map(PlannedNode::name).collect(joining(", "));
-        boolean reload = step.kind() == NextStep.Kind.HEAL;
-        return new Action(
-                        "details-heal",
-                        Messages.text(reload ? "details.heal" : "reload.next.stepDown", nodes),
-                        kind,
-                        reload ? Messages.text("details.reload.why", step.mounts().size()) : "",
-                        () -> model.host().follow(step))
-                .shortened(model.names());
-    }
-
-    /// Creates a button that returns a mount that is down to a version with which it worked. Empty if none is known, or if it can't.
-    Optional<Action> revive(Assessed mount, NodeReports words, Action.Kind kind) {
-        Optional<NextStep> wayBack = model.wayBack(mount, words);
-        if (wayBack.isEmpty()) {
-            return Optional.empty();
-        }
-        NextStep step = wayBack.get();
-        String key =
-                mount.next() instanceof NextStart.NoRow ? "details.successor" : "details.goBack";
-        String text = Messages.text(key, String.valueOf(step.version()));
-        String why = Messages.text("details.back.why");
-        return Optional.of(
-                new Action("details-back", text, kind, why, () -> model.host().follow(step)));
     }
 
     Action reload(String id, Action.Kind kind, List<MountPath> mounts) {

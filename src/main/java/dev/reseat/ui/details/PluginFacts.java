@@ -3,9 +3,7 @@ package dev.reseat.ui.details;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
-import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.Repair;
-import dev.reseat.reload.adviser.StateRules;
 import dev.reseat.text.Plurals;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
@@ -41,7 +39,6 @@ import java.util.stream.Stream;
 /// @param versions external before builtin, newest first
 /// @param mounts those in trouble first
 /// @param catalog why the catalog can't be read; empty if it can
-/// @param heal the reload that repairs everything that is down, if single nodes are enough
 /// @param first true if no other mount has a more serious problem
 /// @param versioned true if the server can keep a new version beside the others
 record PluginFacts(
@@ -52,7 +49,7 @@ record PluginFacts(
         List<Assessed> mounts,
         String catalog,
         ConnectionFacts connections,
-        Optional<NextStep> heal,
+        AdvisedSteps advice,
         boolean first,
         boolean versioned)
         implements DetailsContent {
@@ -90,7 +87,8 @@ record PluginFacts(
     }
 
     /// Returns empty if neither the catalog nor any mount contains the plugin.
-    static Optional<PluginFacts> of(Assessment assessment, DetailsTarget.OfPlugin plugin) {
+    static Optional<PluginFacts> of(
+            Assessment assessment, DetailsTarget.OfPlugin plugin, AdviceSource advice) {
         Optional<Catalog> catalog = assessment.snapshot().catalog().known();
         List<Plugin> rows =
                 catalog.stream()
@@ -127,7 +125,7 @@ record PluginFacts(
                         plugin.type() == PluginType.DATABASE
                                 ? ConnectionFacts.ofPlugin(assessment, plugin.name())
                                 : ConnectionFacts.NONE,
-                        StateRules.heal(assessment, Repair.curable(mounts).toList(), _ -> true),
+                        AdvisedSteps.of(advice, assessment, mounts),
                         assessment.down() == 0 || mounts.stream().anyMatch(Assessed::down),
                         assessment.snapshot().traits().hasVersions() && !unnamed(mounts)));
     }
@@ -215,12 +213,7 @@ record PluginFacts(
         Card card =
                 Card.headline("details-why", Tone.NEUTRAL, title)
                         .with(TextLine.plain(catalog), TextLine.plain(missing));
-        Action.Kind kind = first ? Action.Kind.RECOMMENDED : Action.Kind.PLAIN;
-        return urgent.isEmpty()
-                ? card
-                : card.with(
-                        heal.map(step -> panel.heal(step, kind))
-                                .orElseGet(() -> panel.reload("details-reload-due", kind, urgent)));
+        return advice.addTo(card, panel, first, "");
     }
 
     private Card version(Panel panel, int number, Version version) {
@@ -310,7 +303,7 @@ record PluginFacts(
             return List.of();
         }
         Action select = panel.select(all);
-        return urgent().equals(all) && heal.isEmpty()
+        return advice.reloadsEverywhere()
                 ? List.of(select)
                 : List.of(panel.reload("details-reload", Action.Kind.PLAIN, all), select);
     }

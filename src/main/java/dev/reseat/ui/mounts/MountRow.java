@@ -66,7 +66,8 @@ public record MountRow(
                         state,
                         assessed.namespace(),
                         false,
-                        false),
+                        false,
+                        List.of()),
                 connection,
                 next,
                 null,
@@ -188,6 +189,7 @@ public record MountRow(
                     MountState.CannotSave _,
                     MountState.Differs _,
                     MountState.Unanswered _,
+                    MountState.Doubted _,
                     MountState.Unknown _ ->
                     Optional.empty();
         };

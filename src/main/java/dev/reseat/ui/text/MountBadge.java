@@ -36,6 +36,8 @@ public final class MountBadge {
                                     "mounts.state.differs", s.nodes().size(), s.nodes().getFirst()),
                             Tone.ATTENTION,
                             s.why());
+            case MountState.Doubted s ->
+                    badge(Messages.text("mounts.state.unknown"), Tone.ATTENTION, s.why());
             case MountState.Unanswered s -> badge(unknownOn(s), Tone.NEUTRAL, s.sentence());
             case MountState.Unknown s ->
                     badge(Messages.text("mounts.state.unknown"), Tone.NEUTRAL, sentence(s.why()));

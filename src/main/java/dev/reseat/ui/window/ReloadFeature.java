@@ -4,6 +4,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.session.Connection;
 import dev.reseat.session.Runs;
+import dev.reseat.ui.details.AdviceSource;
 import dev.reseat.ui.kit.Lazy;
 import dev.reseat.ui.kit.Page;
 import dev.reseat.ui.practice.CopyModel;
@@ -59,6 +60,9 @@ public final class ReloadFeature {
         ZoneId zone = services.clock().getZone();
         WindowSession session = new WindowSession(connection, window.snapshots(), services, runs);
         this.reload = new ReloadModel(window.selection(), session, services);
+        window.details()
+                .adviseWith(() ->
+                        session.get().<AdviceSource>map(s -> s::advice).orElse(AdviceSource.NONE));
         this.history =
                 new HistoryModel(
                         services,

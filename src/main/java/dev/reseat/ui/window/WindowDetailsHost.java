@@ -2,7 +2,7 @@ package dev.reseat.ui.window;
 
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
-import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.ui.details.DetailsHost;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.vault.address.NodeAddress;
@@ -19,8 +19,8 @@ record WindowDetailsHost(WindowModel window, Workspace workspace, ReloadFeature 
     }
 
     @Override
-    public void follow(NextStep step) {
-        reload.reload().follow(step);
+    public void follow(FollowUp step, boolean recommended) {
+        reload.reload().follow(step, recommended);
         workspace.focusReload();
     }
 

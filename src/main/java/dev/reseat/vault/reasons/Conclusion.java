@@ -12,7 +12,6 @@ import dev.reseat.vault.snapshot.NodeReports;
 import dev.reseat.vault.traits.Product;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// Says what would change the version that a mount runs. It is the last sentence of the reasoning.
 record Conclusion(Evidence e) {
@@ -22,16 +21,16 @@ record Conclusion(Evidence e) {
                     "A reload of this engine would open its connections with the versions that apply now.";
             case MountState.NeedsReload _ -> reload();
             case MountState.LastReloadFailed f when f.remembered() ->
-                    "It may respond without working. Remove the cause, then reload this mount.";
-            case MountState.LastReloadFailed _ ->
-                    "Fix the cause shown in the server log, then reload this mount.";
+                    "It may respond without working.";
+            case MountState.LastReloadFailed _ -> "The server log shows the cause.";
             case MountState.Down d
-                    when !d.tainted() && e.assessed().next() instanceof NextStart.NoRow ->
-                    register();
+                    when !d.tainted() && e.assessed().next() instanceof NextStart.NoRow gone ->
+                    gone.missing() + " isn’t in the catalog, so it can’t start.";
             case MountState.Down _ -> adviceWhenDown();
             case MountState.CannotSave s -> s.why();
             case MountState.Differs d -> d.why();
-            case MountState.NoCatalogRow _ -> register();
+            case MountState.Doubted d -> d.why();
+            case MountState.NoCatalogRow _ -> "The next reload, unseal or failover takes it down.";
             case MountState.Unknown _ when e.mount().unnamed() ->
                     "It is an external plugin, so keep the unversioned entries of the catalog.";
             case MountState.Unknown u -> tell(u);
@@ -49,7 +48,7 @@ record Conclusion(Evidence e) {
                                 e.serverError(), product, active.get().asked(), file())
                         : PluginErrorGuide.explain(e.serverError(), product);
         return advice.map(PluginErrorGuide.Advice::sentences)
-                .orElse("Fix what the server reports, then reload this mount.");
+                .orElse("The server reports this error.");
     }
 
     private Optional<String> file() {
@@ -69,31 +68,15 @@ record Conclusion(Evidence e) {
     private String reload() {
         PluginBuild next = e.next().orElseThrow();
         String sha = next.sha256().isEmpty() ? "" : " (sha256 " + next.shortSha() + "…)";
-        List<Node> unaware = e.unaware();
+        List<String> unaware = e.assessed().missedBy();
         return e.traits().standbyLearnsTune() || unaware.isEmpty()
                 ? "A reload of this mount would start %s%s.".formatted(next.label(), sha)
                 : "A reload on the active node would start %s%s; %s a restart."
                         .formatted(
                                 next.label(),
                                 sha,
-                                NodeReports.names(unaware)
+                                NodeReports.joined(unaware)
                                         + (unaware.size() == 1 ? " needs" : " need"));
-    }
-
-    private String register() {
-        String name = e.mount().plugin();
-        String wanted =
-                e.assessed().next() instanceof NextStart.NoRow n && !n.version().isEmpty()
-                        ? n.missing()
-                        : "the unversioned " + name;
-        String others =
-                e.rows().stream()
-                        .map(p -> p.build().label())
-                        .distinct()
-                        .collect(Collectors.joining(", "));
-        String way = e.pin().isPresent() ? "move the pin to " : "set the mount to ";
-        return "Register %s again%s before the next reload, unseal or failover."
-                .formatted(wanted, others.isEmpty() ? "" : ", or " + way + others);
     }
 
     private String tell(MountState.Unknown unknown) {
@@ -111,12 +94,10 @@ record Conclusion(Evidence e) {
     private String inOrder() {
         List<Node> behind = e.behind();
         if (!behind.isEmpty()) {
-            boolean restart = e.unaware().containsAll(behind);
-            return "A %s at %s would bring %s to %s."
+            return "%s %s run %s yet."
                     .formatted(
-                            restart ? "restart" : "reload",
                             NodeReports.names(behind),
-                            behind.size() == 1 ? "it" : "them",
+                            behind.size() == 1 ? "doesn’t" : "don’t",
                             e.next().map(PluginBuild::label).orElse("the same"));
         }
         if (e.mount().builtin()) {

@@ -91,20 +91,6 @@ record Evidence(ClusterSnapshot snapshot, Assessed assessed, NodeReports words) 
                 .toList();
     }
 
-    /// Standbys whose configured version for the mount differs from the active node's mount table.
-    List<Node> unaware() {
-        return words.all().stream()
-                .filter(w -> !w.node().active() && isSetDifferently(w))
-                .map(NodeReport::node)
-                .toList();
-    }
-
-    private boolean isSetDifferently(NodeReport report) {
-        return report.own()
-                .filter(own -> !own.configuredVersion().equals(mount().configuredVersion()))
-                .isPresent();
-    }
-
     /// Nodes that report running something other than what would start.
     List<Node> behind() {
         Optional<PluginBuild> next = next();

@@ -6,7 +6,6 @@ import dev.reseat.vault.reasons.Reason.About;
 import dev.reseat.vault.reasons.Reason.Kind;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.NextStart;
-import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeReport;
 import dev.reseat.vault.snapshot.NodeReports;
 import java.util.ArrayList;
@@ -199,7 +198,7 @@ final class ReasonSteps {
     }
 
     private void tuned() {
-        List<Node> unaware = e.unaware();
+        List<String> unaware = e.assessed().missedBy();
         if (!unaware.isEmpty()) {
             String verb = unaware.size() == 1 ? "has" : "have";
             String hint =
@@ -209,7 +208,7 @@ final class ReasonSteps {
             explains(
                     About.STANDBYS,
                     "%s still %s another version set for this mount.%s"
-                            .formatted(NodeReports.names(unaware), verb, hint));
+                            .formatted(NodeReports.joined(unaware), verb, hint));
         } else if (!e.traits().standbyLearnsTune() && !e.mount().builtin()) {
             unseen(
                     About.STANDBYS,
@@ -236,6 +235,7 @@ final class ReasonSteps {
                     MountState.NoCatalogRow _,
                     MountState.Unknown _,
                     MountState.Unanswered _,
+                    MountState.Doubted _,
                     MountState.Down _,
                     MountState.CannotSave _,
                     MountState.Differs _ -> {}

@@ -47,10 +47,10 @@ public record Reasoning(String question, String answer, String quote, List<Reaso
                         .all(Optional.ofNullable(assessment.unanswered().get(assessed.location())));
         Optional<FailedReload> known = assessment.causeOfDown(assessed);
         if (known.isPresent() && !(assessed.next() instanceof NextStart.NoRow)) {
-            // No cure is named, because somebody may have applied it since.
+
             return new Reasoning(
                     question(e),
-                    "It failed to start on %s with this error. Remove the cause, then reload it there."
+                    "It failed to start on %s  with this error."
                             .formatted(known.get().node().name()),
                     known.get().words(),
                     reasons);
@@ -77,7 +77,10 @@ public record Reasoning(String question, String answer, String quote, List<Reaso
 
     private static Optional<Reason> cause(MountState state, List<Reason> reasons) {
         return switch (state) {
-            case MountState.Down _, MountState.CannotSave _, MountState.Unanswered _ ->
+            case MountState.Down _,
+                    MountState.CannotSave _,
+                    MountState.Unanswered _,
+                    MountState.Doubted _ ->
                     Optional.empty();
             case MountState.LastReloadFailed _ ->
                     first(reasons, Reason.Kind.EXPLAINS, About.RELOAD);
@@ -111,7 +114,8 @@ public record Reasoning(String question, String answer, String quote, List<Reaso
             case MountState.CannotSave _ -> "Why can’t it save?";
             case MountState.Differs _ -> "Why do its nodes differ?";
             case MountState.NoCatalogRow _ -> "Why would its next start fail?";
-            case MountState.Unknown _, MountState.Unanswered _ -> "Why is its state unknown?";
+            case MountState.Unknown _, MountState.Unanswered _, MountState.Doubted _ ->
+                    "Why is its state unknown?";
             case MountState.InOrder _ ->
                     e.words().drift()
                             ? "Why do its nodes differ?"

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -55,13 +56,15 @@ public final class Assessment {
     ///
     /// @param elsewhere true if its namespace isn't the snapshot's, so that no plan of the snapshot can hold it
     /// @param failed true if the history has a failure of it that stands
+    /// @param missedBy the standbys on which it is set to another version than on the active node. See [MissedVersion].
     public record Assessed(
             Mount mount,
             NextStart next,
             MountState state,
             Namespace namespace,
             boolean elsewhere,
-            boolean failed) {
+            boolean failed,
+            List<String> missedBy) {
         static Assessed of(
                 Mount mount,
                 Part<Catalog> catalog,
@@ -74,7 +77,8 @@ public final class Assessment {
                     nodes.of(mount, namespace, MountState.of(mount, catalog, nodes.traits())),
                     namespace,
                     elsewhere,
-                    false);
+                    false,
+                    nodes.missedBy(mount, namespace));
         }
 
         /// Identifies it: by its path, elsewhere by its namespace too.
@@ -87,19 +91,24 @@ public final class Assessment {
         }
 
         Assessed with(MountState newer) {
-            return new Assessed(mount, next, newer, namespace, elsewhere, failed);
+            return new Assessed(mount, next, newer, namespace, elsewhere, failed, missedBy);
         }
 
-        private Assessed after(List<FailedReload> failures) {
-            return failures.isEmpty()
-                    ? this
-                    : new Assessed(
-                            mount,
-                            next,
-                            FailedReloads.state(state, failures),
-                            namespace,
-                            elsewhere,
-                            true);
+        private Assessed after(List<FailedReload> failures, boolean doubted) {
+            if (!failures.isEmpty()) {
+                return new Assessed(
+                        mount,
+                        next,
+                        FailedReloads.state(state, failures),
+                        namespace,
+                        elsewhere,
+                        true,
+                        missedBy);
+            }
+            if (doubted && state instanceof MountState.InOrder) {
+                return with(new MountState.Doubted(FailedReloads.DOUBTED));
+            }
+            return this;
         }
 
         /// Returns true if a reload would help at any node: the mount is down, its last reload failed, or it runs something
@@ -115,6 +124,7 @@ public final class Assessment {
                         MountState.CannotSave _,
                         MountState.NoCatalogRow _,
                         MountState.Unanswered _,
+                        MountState.Doubted _,
                         MountState.Unknown _ ->
                         false;
             };
@@ -126,6 +136,14 @@ public final class Assessment {
             return needsReload()
                     && !down()
                     && !(state instanceof MountState.LastReloadFailed f && f.remembered());
+        }
+
+        /// Returns true if the user should do something about it. What the token can't tell is no problem of the mount.
+        public boolean needsAttention() {
+            return failed
+                    || !(state instanceof MountState.InOrder
+                            || state instanceof MountState.Unknown
+                            || state instanceof Unanswered);
         }
 
         public boolean downAt(Node node) {
@@ -143,7 +161,9 @@ public final class Assessment {
 
         /// Returns true if it may be down or need a reload without Reseat seeing it.
         public boolean unknown() {
-            return state instanceof MountState.Unknown || state instanceof Unanswered;
+            return state instanceof MountState.Unknown
+                    || state instanceof Unanswered
+                    || state instanceof MountState.Doubted;
         }
     }
 
@@ -172,10 +192,17 @@ public final class Assessment {
         this.shown = shown;
         this.failuresByMount =
                 failures.standing().stream().collect(groupingBy(FailedReload::mount));
+        Set<MountLocation> doubted =
+                failures.doubts().stream().map(FailedReload::mount).collect(Collectors.toSet());
         List<Assessed> mounts =
-                failuresByMount.isEmpty()
+                failuresByMount.isEmpty() && doubted.isEmpty()
                         ? assessed
-                        : assessed.stream().map(a -> a.after(failuresOf(a.location()))).toList();
+                        : assessed.stream()
+                                .map(a ->
+                                        a.after(
+                                                failuresOf(a.location()),
+                                                doubted.contains(a.location())))
+                                .toList();
         this.snapshot = snapshot;
         this.all = all;
         this.mounts = List.copyOf(mounts);
@@ -380,6 +407,16 @@ public final class Assessment {
                 .map(a -> a.mount().running())
                 .filter(failure::tried)
                 .isPresent();
+    }
+
+    /// Lists the recent reloads without an answer whose build may still run.
+    public Stream<FailedReload> lostAnswers() {
+        return failures.unanswered().stream()
+                .filter(f -> f.recentAt(snapshot.begunAt()))
+                .filter(f ->
+                        !f.mount().namespace().equals(snapshot.namespace())
+                                || f.ofConnection()
+                                || runsBuildOf(f));
     }
 
     /// The failures of this namespace's database connections that haven't connected since. Includes notes and lost answers.

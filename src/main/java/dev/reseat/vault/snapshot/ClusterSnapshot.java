@@ -3,6 +3,7 @@ package dev.reseat.vault.snapshot;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;
@@ -192,6 +193,15 @@ public record ClusterSnapshot(
     /// Returns true if a node runs nothing: it is sealed, or the active node no longer hears from it.
     public boolean absent(Node node) {
         return node.seal().closed() || (node.absent() && listsStandbys());
+    }
+
+    /// Returns why no mount could be read. Empty if a list was read.
+    public Optional<VaultFailure> mountsUnreadable() {
+        if (secrets instanceof Part.Unreadable<List<Mount>>(VaultFailure why)
+                && auths.known().isEmpty()) {
+            return Optional.of(why);
+        }
+        return Optional.empty();
     }
 
     /// Returns false if it means nothing that a node is missing from the cluster's list. A node that has just become active lists

@@ -1,6 +1,7 @@
 package dev.reseat.vault.snapshot;
 
 import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.PluginBuild;
 import java.util.List;
@@ -78,6 +79,11 @@ public record ExternalMounts(
         /// Creates a row for a mount that isn't known to be down.
         public Row(NodeAddress node, MountLocation mount, String plugin, PluginBuild running) {
             this(node, mount, plugin, running, "", false);
+        }
+
+        /// Returns the mount as far as this row tells. That lacks whether it overrides a pin.
+        public Mount asMount() {
+            return new Mount(mount.path(), plugin, "", "", setTo, running, "");
         }
 
         public Row at(NodeAddress other) {

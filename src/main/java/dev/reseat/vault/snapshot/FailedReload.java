@@ -5,6 +5,7 @@ import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
@@ -96,6 +97,16 @@ public record FailedReload(
                     : snapshot.active();
         }
 
+        /// Returns true if the node takes no connection, or the cluster's list has dropped it.
+        public boolean missingFrom(ClusterSnapshot snapshot) {
+            if (!alone || !(snapshot.nodes() instanceof Part.Known<?>)) {
+                return false;
+            }
+            return in(snapshot)
+                    .map(n -> n.absent() || n.trouble() instanceof VaultFailure.Unreachable)
+                    .orElse(named());
+        }
+
         /// Returns true if the storage names no member that could be the node. The list of nodes alone drops a node that is only away.
         public boolean removedFrom(ClusterSnapshot snapshot) {
             return alone
@@ -124,6 +135,28 @@ public record FailedReload(
                 Sign.SUSPECTED,
                 at,
                 words,
+                run,
+                false,
+                0);
+    }
+
+    /// Returns a lost answer as a suspected failure if its node is missing, because the reload may have crashed it.
+    public FailedReload seenIn(ClusterSnapshot snapshot) {
+        if (!unanswered() || !node.missingFrom(snapshot)) {
+            return this;
+        }
+        String why = "the node has never answered this reload, and is missing now.";
+        return new FailedReload(
+                mount,
+                connection,
+                accessor,
+                plugin,
+                node,
+                tried,
+                showed,
+                Sign.SUSPECTED,
+                at,
+                why,
                 run,
                 false,
                 0);

@@ -29,6 +29,9 @@ public record FailedReloads(
     public static final FailedReloads NONE =
             new FailedReloads(List.of(), List.of(), List.of(), List.of(), List.of(), "", "");
 
+    static final String DOUBTED =
+            "It may have restarted with a version that has failed, and may respond without working.";
+
     public FailedReloads {
         standing = List.copyOf(standing);
         old = List.copyOf(old);
@@ -73,7 +76,7 @@ public record FailedReloads(
     static MountState state(MountState shown, List<FailedReload> failures) {
         String sentence = sentence(failures);
         return switch (shown) {
-            case MountState.InOrder _, MountState.Unknown _ ->
+            case MountState.InOrder _, MountState.Unknown _, MountState.Doubted _ ->
                     new MountState.LastReloadFailed(sentence, true);
             case MountState.LastReloadFailed s ->
                     new MountState.LastReloadFailed(sentence, s.remembered());
@@ -88,14 +91,14 @@ public record FailedReloads(
         };
     }
 
-    /// Leaves out the standing failures of some mounts.
+    /// Leaves out the standing failures and the doubts of some mounts.
     FailedReloads without(Predicate<MountLocation> mounts) {
         return new FailedReloads(
                 standing.stream().filter(f -> !mounts.test(f.mount())).toList(),
                 old,
                 past,
                 unanswered,
-                doubts,
+                doubts.stream().filter(f -> !mounts.test(f.mount())).toList(),
                 unread,
                 unreadNote);
     }

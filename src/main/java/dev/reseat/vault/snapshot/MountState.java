@@ -78,6 +78,9 @@ public sealed interface MountState {
     /// @param nodes their names
     record Differs(List<String> nodes, String why) implements MountState {}
 
+    /// It responds, but may have restarted with a version that can't initialize ([FailedReload#doubted]).
+    record Doubted(String why) implements MountState {}
+
     /// Compares the running build with the one that would start.
     static MountState of(Mount mount, Part<Catalog> catalog, ServerTraits traits) {
         PluginBuild running = mount.running();

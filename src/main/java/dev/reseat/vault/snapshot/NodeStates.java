@@ -113,6 +113,33 @@ final class NodeStates {
                 : unanswered(reported).map(MountState.class::cast).orElse(found);
     }
 
+    /// Names the standbys that have missed the version of a mount. Lists that are older than the mount table don't count.
+    List<String> missedBy(Mount mount, Namespace namespace) {
+        return missedBy(
+                mount, rows.getOrDefault(new MountLocation(namespace, mount.path()), List.of()));
+    }
+
+    private List<String> missedBy(Mount mount, List<Row> reported) {
+        String set = mount.configuredVersion();
+        if (reported.stream().noneMatch(r -> active(r) && r.setTo().equals(set))) {
+            return List.of();
+        }
+        return names(
+                where(
+                        reported,
+                        r -> !replicated(r) && (!r.setTo().equals(set) || neverLearns(r, mount))));
+    }
+
+    private boolean neverLearns(Row row, Mount mount) {
+        PluginBuild running = mount.running();
+        return !traits.standbyLearnsTune()
+                && !active(row)
+                && running != null
+                && !row.running().blank()
+                && !running.blank()
+                && !row.running().version().equals(running.version());
+    }
+
     /// Returns true if no mount is probed, because the token has a limited number of uses.
     static boolean spared(ClusterSnapshot snapshot) {
         return snapshot.token().known().filter(t -> t.usesLeft() > 0).isPresent()
@@ -148,7 +175,8 @@ final class NodeStates {
         if (!current || others.isEmpty() || !(own instanceof MountState.InOrder)) {
             return own;
         }
-        return new MountState.Differs(names(others), difference(mount, others));
+        return new MountState.Differs(
+                names(others), difference(mount, others, missedBy(mount, reported)));
     }
 
     private boolean replicated(Row row) {
@@ -181,25 +209,20 @@ final class NodeStates {
         return node != null && balancing.hides(node);
     }
 
-    private String difference(Mount mount, List<Row> others) {
+    private String difference(Mount mount, List<Row> others, List<String> missedBy) {
         PluginBuild here = Objects.requireNonNull(mount.running());
         Map<PluginBuild, List<Row>> builds =
                 others.stream().collect(groupingBy(Row::running, LinkedHashMap::new, toList()));
-        boolean sameVersion =
-                builds.keySet().stream().allMatch(b -> b.version().equals(here.version()));
-        List<Row> unaware = where(others, r -> !r.setTo().equals(mount.configuredVersion()));
-        return "%s, the active node %s. %s brings it up to date.%s"
-                .formatted(
-                        builds.entrySet().stream()
-                                .map(e -> clause(e.getValue(), e.getKey(), here))
-                                .collect(joining(", ")),
-                        here.label(),
-                        sameVersion || traits.standbyLearnsTune()
-                                ? "A reload there"
-                                : "Only a restart of " + NodeReports.joined(names(others)),
-                        traits.standbyLearnsTune() && !unaware.isEmpty()
-                                ? " " + MissedSettings.cure(names(unaware))
-                                : "");
+        String runs =
+                builds.entrySet().stream()
+                        .map(e -> clause(e.getValue(), e.getKey(), here))
+                        .collect(joining(", "));
+        String missed =
+                missedBy.isEmpty()
+                        ? ""
+                        : " The change of version hasn’t reached %s."
+                                .formatted(NodeReports.joined(missedBy));
+        return "%s, the active node %s.%s".formatted(runs, here.label(), missed);
     }
 
     private String clause(List<Row> at, PluginBuild there, PluginBuild here) {

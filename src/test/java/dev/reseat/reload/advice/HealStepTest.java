@@ -6,7 +6,6 @@ import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.TroubledCluster;
 import dev.reseat.reload.PlannedNode;
-import dev.reseat.reload.adviser.StateRules;
 import dev.reseat.reload.plan.CheckedPlans;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
@@ -20,8 +19,9 @@ import org.junit.jupiter.api.Test;
 class HealStepTest {
     private static Optional<List<String>> nodes(ClusterSnapshot snapshot, String mount) {
         Assessment now = Assessment.of(snapshot);
-        return StateRules.heal(now, now.mount(new MountPath(mount)).orElseThrow())
-                .map(s -> s.nodes().stream().map(PlannedNode::name).toList());
+        return Plans.advice(now, List.of(new MountPath(mount))).possible().stream()
+                .findFirst()
+                .map(s -> ((NextStep) s).namedNodes().stream().map(PlannedNode::name).toList());
     }
 
     @Test
@@ -29,7 +29,8 @@ class HealStepTest {
         ClusterSnapshot snapshot = TroubledCluster.snapshot();
         assertEquals(Optional.of(List.of("bao-3")), nodes(snapshot, "auth/corp-ci/"));
         assertEquals(Optional.of(List.of("bao-1")), nodes(snapshot, "acme/"));
-        assertEquals(Optional.empty(), nodes(snapshot, "auth/corp/"), "it needs one everywhere");
+        assertEquals(
+                Optional.of(List.of()), nodes(snapshot, "auth/corp/"), "it needs one everywhere");
         assertEquals(Optional.empty(), nodes(snapshot, "kv/"));
     }
 
@@ -42,7 +43,13 @@ class HealStepTest {
                         CheckedPlans.tuned(Example.VAULT_1_20)
                                 .withExternal(Example.known(Example.external(unsaved))));
 
-        NextStep cure = StateRules.heal(now, now.mounts().getFirst()).orElseThrow();
+        NextStep cure =
+                (NextStep)
+                        Plans.advice(now, List.of(unsaved.mount().path()))
+                                .steps()
+                                .recommended()
+                                .orElseThrow()
+                                .step();
 
         assertEquals(NextStep.Kind.STEP_DOWN, cure.kind());
         assertEquals("bao-0", cure.nodes().getFirst().name());

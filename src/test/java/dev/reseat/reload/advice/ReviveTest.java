@@ -12,7 +12,6 @@ import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.SimulatedRun;
-import dev.reseat.reload.adviser.StateRules;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.plugins.Mount;
@@ -44,7 +43,7 @@ class ReviveTest {
     }
 
     private static Optional<String> version(Assessment now, List<PluginBuild> ranWell) {
-        return StateRules.revive(now, now.mount(DOCS).orElseThrow(), ranWell)
+        return Plans.offered(NextStep.Kind.GO_BACK, now, DOCS, ranWell.toArray(PluginBuild[]::new))
                 .map(NextStep::version);
     }
 
@@ -81,9 +80,7 @@ class ReviveTest {
                                 Example.row("nomad/", "nomad", OLD),
                                 Example.row("nomad/", "nomad", NEW)));
         Assessment now = Assessment.of(snapshot);
-        NextStep step =
-                StateRules.revive(now, now.mount(mount.path()).orElseThrow(), List.of())
-                        .orElseThrow();
+        NextStep step = Plans.offered(NextStep.Kind.GO_BACK, now, mount.path()).orElseThrow();
 
         assertEquals(NEW.version(), step.version());
         ReloadPlan plan = Plans.of(snapshot, Plans.choice(step));

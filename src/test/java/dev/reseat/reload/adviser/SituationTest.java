@@ -20,7 +20,7 @@ class SituationTest {
         assertEquals(Verdict.Word.FAILED, runs.sent(0).done(0).takenOver("bao-0").closed().word());
 
         assertFalse(
-                new Situation(Assessment.of(SampleCluster.reachable()), RunSeries.of(runs.run()))
+                Situation.after(RunSeries.of(runs.run()), Assessment.of(SampleCluster.reachable()))
                         .failedEverywhere());
     }
 }

@@ -108,7 +108,11 @@ class DetailedListsRealTest {
         Panel panel = new Panel(new DetailsSetup() {}.model, ZoneOffset.UTC, _ -> false);
         Map<String, String> shown = new HashMap<>();
         for (Card card :
-                MountFacts.of(read, read.mount(path).orElseThrow(), NodeReports.NONE)
+                MountFacts.of(
+                                read,
+                                read.mount(path).orElseThrow(),
+                                NodeReports.NONE,
+                                AdviceSource.NONE)
                         .cards(panel)) {
             card.facts().forEach(fact -> shown.put(fact.name(), fact.value()));
             if (card.id().equals("details-facts")) {

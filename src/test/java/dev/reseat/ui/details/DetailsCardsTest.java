@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.OddEntries;
 import dev.reseat.fakes.PastRun;
+import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.SampleNodes;
 import dev.reseat.fakes.SampleSettings;
@@ -55,6 +56,7 @@ class DetailsCardsTest extends DetailsSetup {
                         Assessment.of(snapshot),
                         words,
                         Optional.empty(),
+                        (now, mounts) -> List.of(Plans.advice(now, mounts)),
                         SampleCluster.READ);
         return input.content().cards(panel).stream().filter(c -> !c.empty()).toList();
     }
@@ -71,6 +73,7 @@ class DetailsCardsTest extends DetailsSetup {
                         Assessment.of(snapshot),
                         NodeReports.NONE,
                         Optional.empty(),
+                        (now, mounts) -> List.of(Plans.advice(now, mounts)),
                         SampleCluster.READ);
         return input.content().folded(panel).getLast().text();
     }
@@ -180,15 +183,16 @@ class DetailsCardsTest extends DetailsSetup {
         assertEquals(
                 """
                 Why is it down?
-                Fix what the server reports, then reload this mount.
+                The server reports this error.
                 out of order
+                Remove what has made auth/corp-ci/ fail. The server log may say more.
                 ! Reload this mount…\
                 """,
                 first(downEverywhere("auth/corp-ci/"), CORP_CI));
     }
 
     @Test
-    void aMountThatIsDownReturnsToAVersionThatAPastReloadSawWorking() {
+    void aMountThatIsDownTriesItsVersionAndMayReturnToOneThatAPastReloadSawWorking() {
         past.whole(PastRun.partial());
         ClusterSnapshot down = downEverywhere("auth/corp/");
         connect();
@@ -198,10 +202,11 @@ class DetailsCardsTest extends DetailsSetup {
         assertEquals(
                 """
                 Why is it down?
-                Fix what the server reports, then reload this mount.
+                The server reports this error.
                 out of order
-                ! Go back to v0.9.1…
-                - Reload this mount…\
+                Remove what has made auth/corp/ fail. The server log may say more.
+                ! Reload this mount…
+                - Go back to v0.9.1…\
                 """,
                 said(model.cards().getFirst()));
     }
@@ -216,7 +221,9 @@ class DetailsCardsTest extends DetailsSetup {
                 """;
         DetailsTarget corp = mount("auth/corp/");
         assertEquals(said + "! Reload this mount…", first(SampleCluster.full(), corp));
-        assertEquals(said + "- Reload this mount…", first(TroubledCluster.snapshot(), corp));
+        String wait =
+                "Start corp-sso v0.9.2 on no other mount until a reload of auth/corp-ci/ has succeeded.\n";
+        assertEquals(said + wait + "- Reload this mount…", first(TroubledCluster.snapshot(), corp));
     }
 
     @Test
@@ -224,7 +231,7 @@ class DetailsCardsTest extends DetailsSetup {
         assertEquals(
                 """
                 Why do its nodes differ?
-                bao-1 runs v1.4.2, the active node v1.5.0. A reload there brings it up to date.
+                bao-1 runs v1.4.2, the active node v1.5.0.
                 - Reload on bao-1…\
                 """,
                 first(TroubledCluster.snapshot(), mount("acme/")));

@@ -2,9 +2,11 @@ package dev.reseat.ui.details;
 
 import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakePast;
+import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.HandClock;
 import dev.reseat.fakes.SampleCluster;
+import dev.reseat.session.Session;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.DetailsHistory;
 import dev.reseat.ui.state.DetailsTarget;
@@ -64,6 +66,13 @@ abstract class DetailsSetup {
 
     void connect() {
         model.connectionProperty().set(Optional.of(cluster.connection(Environment.PRODUCTION)));
+        Session session =
+                Session.open(
+                        cluster.connection(Environment.PRODUCTION),
+                        FakeRuns.willing().searching(past),
+                        clock,
+                        (_, _) -> Optional.empty());
+        model.adviseWith(() -> session::advice);
     }
 
     /// Opens an item and returns its details.

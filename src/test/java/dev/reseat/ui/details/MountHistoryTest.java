@@ -109,9 +109,7 @@ class MountHistoryTest extends DetailsSetup {
         opening.open(CORP);
         MountHistory.Result result = model.history.property().get();
         assertEquals(2, result.runs().size());
-        assertEquals(
-                Set.copyOf(sound.run().ranWell(MountPath.auth("corp"))),
-                Set.copyOf(result.ranWell()));
+        assertEquals("", result.trouble());
     }
 
     @Test

@@ -37,7 +37,10 @@ class SharingTest {
                                 .withAuths(known(both, true))
                                 .withSecrets(known(both, false)));
         return MountFacts.of(
-                        assessment, assessment.mount(first.path()).orElseThrow(), NodeReports.NONE)
+                        assessment,
+                        assessment.mount(first.path()).orElseThrow(),
+                        NodeReports.NONE,
+                        AdviceSource.NONE)
                 .sharing();
     }
 

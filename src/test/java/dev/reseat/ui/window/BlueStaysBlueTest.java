@@ -75,7 +75,9 @@ class BlueStaysBlueTest {
                         "docs",
                         new PluginBuild("", ""),
                         "route entry found, but backend is nil",
-                        false);
+                        false,
+                        "",
+                        NEW.version());
         Row[] rows = {
             Example.running("bao-0", "", "docs/", NEW),
             Example.running("bao-1", "", "docs/", NEW),
@@ -147,7 +149,7 @@ class BlueStaysBlueTest {
             ReloadPlan repair = window.plan();
             window.press("#reload-clear").choose(List.of(DOCS)).press("#reload-scope-local");
             window.parts.reload().options().nodesProperty().set(repair.choice().nodes());
-            assertEquals(repair.choice(), window.plan().choice());
+            assertEquals(repair.steps(), window.plan().steps());
             assertRed(window);
         });
     }

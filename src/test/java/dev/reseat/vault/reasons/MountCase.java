@@ -4,19 +4,23 @@ import static dev.reseat.fakes.Example.build;
 import static dev.reseat.fakes.Example.row;
 
 import dev.reseat.fakes.Example;
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.reasons.Reason.About;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeReport;
 import dev.reseat.vault.snapshot.NodeReports;
 import dev.reseat.vault.traits.ServerTraits;
+import java.util.ArrayList;
 import java.util.List;
 
 /// A mount with the input for its reasoning.
@@ -61,8 +65,32 @@ record MountCase(
         ClusterSnapshot snapshot =
                 Example.snapshot(traits, List.of(mount), rows)
                         .withCatalog(Example.known(new Catalog(rows, pins)));
-        Assessment a = Assessment.of(snapshot);
+        Assessment a =
+                Assessment.of(snapshot.withExternal(Example.known(listsOfUnawareStandbys())));
         return Reasoning.of(a, a.mount(mount.path()).orElseThrow(), words);
+    }
+
+    /// Lets the nodes' lists show what they report, if one of them is set to another version.
+    private ExternalMounts listsOfUnawareStandbys() {
+        List<ExternalMounts.Row> lists = new ArrayList<>();
+        MountLocation here = new MountLocation(Namespace.ROOT, mount.path());
+        for (NodeReport report : words.all()) {
+            report.own()
+                    .ifPresent(own ->
+                            lists.add(
+                                    new ExternalMounts.Row(
+                                            report.node().asked(),
+                                            here,
+                                            mount.plugin(),
+                                            own.running(),
+                                            "",
+                                            false,
+                                            "",
+                                            own.configuredVersion())));
+        }
+        boolean unaware =
+                lists.stream().anyMatch(row -> !row.setTo().equals(mount.configuredVersion()));
+        return unaware ? new ExternalMounts(lists, List.of()) : ExternalMounts.NONE;
     }
 
     /// Pins docs to a version in the catalog.

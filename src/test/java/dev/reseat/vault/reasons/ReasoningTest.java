@@ -135,30 +135,29 @@ class ReasoningTest {
                         "Why do its nodes differ?",
                         List.of(About.NODES),
                         List.of(About.RELOAD),
-                        "A reload at bao-1 would bring it to v1.10.0."),
+                        "bao-1 doesn’t run v1.10.0 yet."),
                 new Situation(
                         "in order at the active node, a standby never heard of the tune",
                         docs(BAO_2_6, "v1.10.0", V2)
                                 .words(own(0, V2, "v1.10.0"), own(1, V1, "v1.9.0")),
                         "Why do its nodes differ?",
                         List.of(About.NODES, About.STANDBYS),
-                        List.of(About.RELOAD),
-                        "A restart at bao-1 would bring it to v1.10.0."),
+                        List.of(),
+                        "The change of version hasn’t reached bao-1."),
                 new Situation(
                         "the last reload failed",
                         docs(BAO_2_4, "v1.9.0", FAILED),
                         "Why does it say that the last reload failed?",
                         List.of(About.CONFIGURED, About.NODES, About.RELOAD),
                         List.of(),
-                        "Fix the cause shown in the server log, then reload this mount."),
+                        "The server log shows the cause."),
                 new Situation(
                         "its row is gone",
                         docs(BAO_2_7, "v1.8.0", build("v1.8.0")),
                         "Why would its next start fail?",
                         List.of(About.CATALOG),
                         List.of(About.RELOAD),
-                        "Register docs v1.8.0 again, or set the mount to v1.9.0, v1.10.0 before the next"
-                                + " reload, unseal or failover."),
+                        "The next reload, unseal or failover takes it down."),
                 new Situation(
                         "a builtin",
                         new MountCase(

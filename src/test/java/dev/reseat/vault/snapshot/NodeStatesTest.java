@@ -82,19 +82,17 @@ class NodeStatesTest {
 
         MountState.Differs differs = assertInstanceOf(MountState.Differs.class, docs.state());
         assertEquals(List.of("bao-1"), differs.nodes());
-        assertEquals(
-                "bao-1 runs v1.0.0, the active node v2.0.0. A reload there brings it up to date.",
-                differs.why());
+        assertEquals("bao-1 runs v1.0.0, the active node v2.0.0.", differs.why());
+        assertEquals(List.of(), docs.missedBy());
         assertTrue(docs.needsReload());
     }
 
     @Test
-    void aStandbyThatHasMissedTheSettingIsRestartedBeforeItsReload() {
+    void aStandbyThatHasMissedTheSettingIsNamed() {
         Assessed docs = docs(BAO_2_7, NEW, at(0, NEW, ""), at(1, OLD, "", OLD), at(2, OLD, ""));
 
         assertEquals(
-                "bao-1 and bao-2 run v1.0.0, the active node v2.0.0. A reload there brings it up to date."
-                        + " bao-1 lacks a change of version. If that stays so, restart and unseal it first, while all other nodes run.",
+                "bao-1 and bao-2 run v1.0.0, the active node v2.0.0. The change of version hasn’t reached bao-1.",
                 assertInstanceOf(MountState.Differs.class, docs.state()).why());
     }
 
@@ -104,19 +102,15 @@ class NodeStatesTest {
                 docs(BAO_2_7, NEW, at(0, NEW, ""), at(1, OLD, ""), at(2, build("v0.9.0"), ""));
 
         assertEquals(
-                "bao-1 runs v1.0.0, bao-2 runs v0.9.0, the active node v2.0.0. A reload there brings it up"
-                        + " to date.",
+                "bao-1 runs v1.0.0, bao-2 runs v0.9.0, the active node v2.0.0.",
                 assertInstanceOf(MountState.Differs.class, docs.state()).why());
     }
 
     @Test
-    void whereStandbysNeverLearnAVersionOnlyARestartHelps() {
+    void aStandbyThatNeverLearnsAVersionHasMissedIt() {
         Assessed docs = docs(BAO_2_6, NEW, at(0, NEW, ""), at(1, OLD, ""));
 
-        assertEquals(
-                "bao-1 runs v1.0.0, the active node v2.0.0. Only a restart of bao-1 brings it up"
-                        + " to date.",
-                assertInstanceOf(MountState.Differs.class, docs.state()).why());
+        assertEquals(List.of("bao-1"), docs.missedBy());
     }
 
     @Test

@@ -82,7 +82,10 @@ public record MountNote(@Nullable Glyph glyph, BadgeText badge) {
                             MountState.NoCatalogRow _ ->
                             Glyph.BROKEN;
                     case MountState.NeedsReload _, MountState.Differs _ -> Glyph.DUE;
-                    case MountState.Unknown _, MountState.Unanswered _, MountState.InOrder _ ->
+                    case MountState.Unknown _,
+                            MountState.Unanswered _,
+                            MountState.Doubted _,
+                            MountState.InOrder _ ->
                             Glyph.UNKNOWN;
                 };
         return MountBadge.of(state).map(badge -> new MountNote(glyph, badge));

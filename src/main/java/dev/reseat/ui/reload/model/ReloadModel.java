@@ -411,15 +411,19 @@ public final class ReloadModel {
 
     /// Plans a step after a verdict, or a repair from the details. Sends nothing. Does nothing during a reload.
     public void follow(FollowUp step) {
+        NextSteps listed = nextSteps.listedProperty().get();
+        follow(
+                step,
+                listed.offers().stream()
+                        .filter(o -> o.step().equals(step))
+                        .allMatch(listed::recommends));
+    }
+
+    /// Plans a step that the details have offered.
+    public void follow(FollowUp step, boolean recommended) {
         if (state.get().underWay()) {
             return;
         }
-        NextSteps listed = nextSteps.listedProperty().get();
-        // The details offer only what they advise, unless the last verdict has passed that over.
-        boolean recommended =
-                listed.offers().stream()
-                        .filter(o -> isSameStep(o.step(), step))
-                        .allMatch(listed::recommends);
         ReloadChoice wanted = ChoiceBuilder.of(step, ChoiceBuilder.USUAL_PACE);
         state.set(new ReloadState.Nothing());
         if (wanted.target() instanceof ReloadTarget.OfMounts(var mounts)) {
@@ -435,16 +439,6 @@ public final class ReloadModel {
                     .ifPresent(now -> options.recommend(selection.mounts(), now.snapshot()));
         }
         plan();
-    }
-
-    /// Ignores what a step knows about earlier runs, because the details know nothing about them.
-    private static boolean isSameStep(FollowUp one, FollowUp other) {
-        ReloadChoice a = ChoiceBuilder.of(one, ChoiceBuilder.USUAL_PACE);
-        ReloadChoice b = ChoiceBuilder.of(other, ChoiceBuilder.USUAL_PACE);
-        return one.kind() == other.kind()
-                && a.target().equals(b.target())
-                && a.nodes().equals(b.nodes())
-                && Objects.equals(a.version(), b.version());
     }
 
     /// Plans here what was planned on another cluster, once this one has been read. Sends nothing.

@@ -259,13 +259,13 @@ final class NextStepCards {
                     move.without()
                             .map(c -> Messages.text("run.connections.without", c.name()))
                             .orElse(Messages.text("run.continue"));
-            case RETRY, HEAL, STEP_DOWN -> Messages.text("run.connections.retry");
+            case RETRY, HEAL, STEP_DOWN, DUE -> Messages.text("run.connections.retry");
         };
     }
 
     private String words(NextStep step) {
         return switch (reopens(step) ? Kind.HEAL : step.kind()) {
-            case HEAL -> Messages.text("reload.next.heal", where(step));
+            case HEAL, DUE -> Messages.text("reload.next.heal", where(step));
             case RETRY -> Messages.text("reload.next.retry", where(step));
             case CONTINUE -> Messages.text("run.continue.with", where(step));
             case GO_BACK ->

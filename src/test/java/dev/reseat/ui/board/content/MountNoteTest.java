@@ -52,7 +52,8 @@ class MountNoteTest {
                                 TraitsTable.of(Product.OPENBAO, ServerVersion.of("2.6.1"))),
                         Namespace.ROOT,
                         false,
-                        false);
+                        false,
+                        List.of());
         return glyphs(
                 MountNote.of(
                         assessed,
