@@ -8,6 +8,7 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.SecretValues;
+import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.plan.PluginChange;
@@ -185,9 +186,21 @@ final class ChangeWorkflow {
         return "Use: --namespace " + call.quoted(ShellCommand.word(namespace));
     }
 
-    /// Prints the steps for what needs attention. Blocks.
-    void printAdvice() {
-        NextCommands.printAll(call, where, session, now);
+    /// Prints the steps for the mounts that need more than a reload of what is due. Blocks.
+    ///
+    /// @return false if there are none
+    boolean printAdviceBeyondDue() {
+        return NextCommands.printAll(
+                call,
+                where,
+                session,
+                now,
+                advice ->
+                        !advice.mounts().isEmpty()
+                                && advice.steps()
+                                        .recommended()
+                                        .filter(o -> o.kind() == NextStep.Kind.DUE)
+                                        .isEmpty());
     }
 
     /// Ends a command that has nothing to do.

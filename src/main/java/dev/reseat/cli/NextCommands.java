@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -112,14 +113,24 @@ record NextCommands(
                 (command, namespace) -> where.repeatIn(command, on.in(namespace)));
     }
 
-    /// Prints the steps for all that needs attention in this namespace. Blocks.
-    static void printAll(Invocation call, ClusterOptions where, Session session, Assessment now) {
+    /// Prints the steps for what needs attention in this namespace. Blocks.
+    ///
+    /// @return false if it has printed none
+    static boolean printAll(
+            Invocation call,
+            ClusterOptions where,
+            Session session,
+            Assessment now,
+            Predicate<MountAdvice> which) {
         call.output().document().putArray("next");
-        for (MountAdvice advice : session.advice(now, where.connection == null)) {
+        List<MountAdvice> all =
+                session.advice(now, where.connection == null).stream().filter(which).toList();
+        for (MountAdvice advice : all) {
             of(call, where, new ApprovalOptions(), session.connection(), now, advice, false)
                     .print(false);
             call.output().say("");
         }
+        return !all.isEmpty();
     }
 
     /// Returns a copy with the options that the user has given to the last command.
@@ -139,8 +150,7 @@ record NextCommands(
     /// Prints the way back instead of a repair that a check has stopped. Prints nothing if there is none.
     void printWayBack() {
         steps().givenUp()
-                .map(back ->
-                        new MountAdvice(advice.mounts(), advice.series(), advice.possible(), back))
+                .map(advice::with)
                 .ifPresent(back ->
                         new NextCommands(
                                         call, approval, rehearse, pace, now, back, afterRun, detour,

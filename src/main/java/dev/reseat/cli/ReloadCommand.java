@@ -270,22 +270,20 @@ final class ReloadCommand extends Subcommand {
             call.output()
                     .note(
                             "--due leaves out what is down (%s)."
-                                            .formatted(Plurals.of(now.down(), "mount"))
-                                    + (found.isEmpty()
-                                            ? ""
-                                            : " See: " + call.statusCheck().text()));
+                                    .formatted(Plurals.of(now.down(), "mount")));
         }
+        boolean advised = change.printAdviceBeyondDue();
         boolean elsewhere = new NamespaceReport(call, where, change.connection()).print(now);
         List<Health.Concern> remaining = DueReloads.remaining(health);
         change.leaves(remaining);
-        if (found.isEmpty() && remaining.isEmpty()) {
+        if (found.isEmpty() && remaining.isEmpty() && !advised) {
             return change.nothing(
                     elsewhere
                             ? "Nothing in this namespace needs a reload."
                             : "Nothing needs a reload.");
         }
         if (found.isEmpty()) {
-            change.printAdvice();
+
             return change.nothing(
                     "Nothing was reloaded, but the cluster needs attention. See: "
                             + call.statusCheck().text());

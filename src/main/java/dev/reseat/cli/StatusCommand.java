@@ -58,7 +58,7 @@ final class StatusCommand extends Subcommand {
         causes(now).forEach(out::note);
         new FailureReport(call, where, session.connection(), now).print();
         health.gaps().forEach(out::note);
-        NextCommands.printAll(call, where, session, now);
+        NextCommands.printAll(call, where, session, now, _ -> true);
         boolean elsewhere = new NamespaceReport(call, where, session.connection()).print(now);
         health.writeWarning().ifPresent(warning -> out.say(Tone.WARNING, warning));
         List<Health.Concern> concerns = health.concerns();

@@ -97,7 +97,11 @@ public record CheckedRun(RunSeries series, List<ReloadEvent> check, Assessment n
     /// Lists the steps to offer, with those that can't be sent now. Blocks.
     public MountAdvice advice(Session session) {
         return new MountAdvice(
-                List.copyOf(series.paths()), Optional.of(series), possible(), next(session));
+                List.copyOf(series.paths()),
+                Optional.of(series),
+                possible(),
+                next(session),
+                List.of());
     }
 
     /// Lists the steps to offer. Blocks.

@@ -85,8 +85,11 @@ final class ClusterAdvice implements PastRuns {
                     && !Collections.disjoint(RunSeries.of(run).paths(), left.keySet())) {
                 RunSeries own = session.series(run);
                 RunSeries series = session.overtaking(own).map(session::series).orElse(own);
+                boolean fresh = !seen.contains(series.last().plan().id());
                 series.runs().forEach(r -> seen.add(r.plan().id()));
-                addSeries(series);
+                if (fresh && !Collections.disjoint(series.paths(), left.keySet())) {
+                    addSeries(series);
+                }
             }
         }
         Map<List<Object>, List<Assessed>> alike = new LinkedHashMap<>();

@@ -13,7 +13,6 @@ import dev.reseat.reload.advice.Repair;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.advice.SharedFiles;
 import dev.reseat.reload.adviser.Adviser;
-import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.reload.adviser.MountAdvice;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.ProgramFiles;
@@ -657,12 +656,13 @@ public final class Session {
         boolean mayAsk = now.snapshot().token().known().filter(t -> t.usesLeft() > 0).isEmpty();
         List<MountPath> paths = now.snapshot().mounts().stream().map(Mount::path).toList();
         List<MountAdvice> all = new ArrayList<>(advice(now, paths, addressNamed, mayAsk));
-        List<String> stopped = new Health(now).nodesDown();
-        boolean named =
-                all.stream()
-                        .flatMap(a -> a.steps().beforeCheck().stream())
-                        .anyMatch(m -> m.kind() == ManualStep.Kind.RESTART_SERVER);
-        if (!stopped.isEmpty() && !named && tokenRefused().isEmpty()) {
+        List<String> stopped =
+                new Health(now)
+                        .nodesDown().stream()
+                                .filter(node ->
+                                        all.stream().noneMatch(a -> a.stopped().contains(node)))
+                                .toList();
+        if (!stopped.isEmpty() && tokenRefused().isEmpty()) {
             all.add(Adviser.start(stopped));
         }
         return all;

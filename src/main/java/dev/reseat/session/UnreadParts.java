@@ -180,7 +180,7 @@ final class UnreadParts {
             found.add(
                     new Gap(
                             Open.FAILED_RELOADS,
-                            "The history has no answer to the reload of %s, so a failed initialization  would be unseen."
+                            "The history has no answer to the reload of %s, so a failed initialization would be unseen."
                                     .formatted(Plurals.some(mounts)),
                             true));
         }

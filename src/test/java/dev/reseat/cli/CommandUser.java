@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -129,24 +130,20 @@ public final class CommandUser {
     ///
     /// @param suspended runs if the command lets that happen
     CommandUser suspendsAt(String text, Runnable suspended) {
-        reader =
-                line -> {
-                    if (line.contains(text)) {
-                        reader = _ -> {};
-                        suspend.orElse(suspended).run();
-                    }
-                };
-        return this;
+        return when(text, () -> suspend.orElse(suspended).run());
     }
 
     CommandUser interruptsAt(String text, int times) {
+        return when(text, () -> IntStream.range(0, times).forEach(_ -> signal.run()));
+    }
+
+    /// Runs an action at the first line that contains a text.
+    CommandUser when(String text, Runnable action) {
         reader =
                 line -> {
                     if (line.contains(text)) {
                         reader = _ -> {};
-                        for (int i = 0; i < times; i++) {
-                            signal.run();
-                        }
+                        action.run();
                     }
                 };
         return this;

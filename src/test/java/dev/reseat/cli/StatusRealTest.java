@@ -42,6 +42,7 @@ class StatusRealTest {
         try (DevServer server = DevServer.start("status-bao", BaoBinary.standard())) {
             mount(server);
             theDocumentedPolicyPasses(server);
+            anEndedTokenIsTheLastLine(server);
             aControlGroupIsNamed(server);
             aRateLimitIsNoHealth(server);
             aTaintedMountIsDown(server);
@@ -54,6 +55,7 @@ class StatusRealTest {
         try (DevServer server = DevServer.start("status-vault", VaultBinary.standard())) {
             mount(server);
             theDocumentedPolicyPasses(server);
+            anEndedTokenIsTheLastLine(server);
             theTimerStartsNoDatabasePlugin(server);
             aRateLimitIsNoHealth(server);
             aTaintedMountIsDown(server);
@@ -93,6 +95,35 @@ class StatusRealTest {
                         .filter(p -> p.path("type").asString().equals("database"))
                         .map(p -> p.path("usedBy") + " " + p.path("unknown").asString())
                         .toList());
+    }
+
+    /// The token ends while the user reads the plan, or as the run begins.
+    private void anEndedTokenIsTheLastLine(DevServer server) {
+        Map.of("Plan:", 1, "has begun", 3)
+                .forEach((line, exitCode) -> {
+                    String token =
+                            Tokens.with(server.api(), "ending", Policies.of("Read and reload"));
+                    Runnable revoke =
+                            () ->
+                                    server.api()
+                                            .post("auth/token/revoke", Map.of("token", token))
+                                            .ok();
+                    CommandUser user =
+                            new CommandUser(folder.resolve("ended-" + exitCode))
+                                    .at(server.node().address(), token);
+
+                    Result result = user.types("y").when(line, revoke).json("reload --mount docs/");
+
+                    assertTrue(
+                            result.err()
+                                    .lines()
+                                    .toList()
+                                    .getLast()
+                                    .startsWith("The server no longer accepts this token."),
+                            result::toString);
+                    assertFalse(result.err().contains("no longer exists"), result::toString);
+                    result.ends(exitCode);
+                });
     }
 
     private void aControlGroupIsNamed(DevServer server) {

@@ -245,7 +245,13 @@ class AdviceLawsTest {
 
     private static String describe(NextSteps next) {
         if (!(next.best() instanceof Recommendation.Plan(NextStep step))) {
-            return next.best().toString();
+            return next.best()
+                    + " "
+                    + next.beforeCheck().stream()
+                            .map(ManualStep::kind)
+                            .distinct()
+                            .sorted()
+                            .toList();
         }
         return "%s %s %s"
                 .formatted(

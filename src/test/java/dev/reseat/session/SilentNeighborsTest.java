@@ -11,17 +11,21 @@ import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.RecordedCalls;
 import dev.reseat.reload.Pace;
+import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.ReloadResults;
 import dev.reseat.session.Health.Concern;
 import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.MountLocation;
@@ -29,6 +33,8 @@ import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ExternalMounts.Row;
+import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.ServerTraits;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -145,6 +151,46 @@ class SilentNeighborsTest {
         succeeds(CRM, NEW);
 
         assertEquals(List.of(), new Health(rig.session().read()).concerns());
+    }
+
+    @Test
+    void aDoubtedMountIsUnknownAndHasTheStepOfItsRun() throws JournalException {
+        rig.failsToInitialize(BILLING);
+        ReloadRun retry = succeeds(BILLING, NEW);
+        Session session = rig.session();
+        Assessment now = session.read();
+        MountPath crm = new MountPath(CRM);
+
+        assertTrue(now.mount(crm).orElseThrow().unknown());
+        assertEquals(
+                next(retry).best(), session.advice(now, List.of(crm)).getFirst().steps().best());
+    }
+
+    @Test
+    void aSuccessOnOneNodeEndsTheDoubtOnlyThere() throws JournalException {
+        on(Example.BAO_2_7);
+        List<Node> nodes = Example.threeNodes();
+        ends(
+                Plans.atNodes(rig.snapshot(), List.of(nodes.get(2))),
+                FailureRig.failed(BILLING),
+                r -> r.seen(0, 0, NEW));
+        ReloadTarget billing = new ReloadTarget.OfMounts(List.of(new MountPath(BILLING)));
+        List<NodeAddress> both = List.of(nodes.get(0).asked(), nodes.get(2).asked());
+
+        ReloadRun half =
+                ends(
+                        rig.plan(
+                                new ReloadChoice(
+                                        billing, ReloadScope.LOCAL, Pace.CAREFUL, both, null)),
+                        RecordedCalls.DONE,
+                        r -> r.seen(0, 0, NEW).sent(1).answered(1, LOST));
+
+        assertEquals(
+                List.of("crm/ on bao-2"),
+                ReloadResults.of(half).failed().stream()
+                        .filter(FailedReload::doubted)
+                        .map(f -> f.mount().fullPath() + " on " + f.node().name())
+                        .toList());
     }
 
     /// Nothing else makes the memory read this green run.

@@ -206,11 +206,13 @@ public record RunSeries(List<ReloadRun> runs) {
                 && Damage.of(run).none();
     }
 
-    /// Returns true if it can explain why a mount needs attention: a failure of it is open, or its last run is recent and nobody has
-    /// set the mount otherwise.
+    /// Returns true if it can explain why some mounts need attention: one still suffers from its failure, or the last run is recent
+    /// and nobody has set one of them otherwise.
     public boolean explains(List<Assessed> mounts, Assessment now) {
         Set<MountLocation> failed = open(now).map(FailedReload::mount).collect(Collectors.toSet());
-        if (mounts.stream().map(Assessed::location).anyMatch(failed::contains)) {
+        if (mounts.stream()
+                .anyMatch(a ->
+                        (a.down() || a.failed() || a.unknown()) && failed.contains(a.location()))) {
             return true;
         }
         Instant since = now.snapshot().begunAt().minus(FailedReload.RECENT);

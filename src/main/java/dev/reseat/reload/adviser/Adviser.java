@@ -54,6 +54,7 @@ public final class Adviser {
     private final FailedAttempts attempts;
     private final Objections objections;
     private final List<Proposal> proposals;
+    private final Optional<Outage> outage;
 
     private Adviser(Situation s, StepPlanner planner) {
         this.s = s;
@@ -61,6 +62,7 @@ public final class Adviser {
         this.attempts = new FailedAttempts(s.runs());
         this.objections = new Objections(s, attempts, planner);
         this.proposals = propose(s);
+        this.outage = Outage.of(s);
     }
 
     /// Lists what can follow the last run of a series, which has just ended or been checked. Takes as long as the plans do.
@@ -88,7 +90,11 @@ public final class Adviser {
         Adviser adviser = new Adviser(Situation.of(now, mounts, series, past), planner);
         List<MountPath> paths = mounts.stream().map(a -> a.mount().path()).toList();
         return new MountAdvice(
-                paths, series, listed(adviser.proposals, adviser.s), adviser.advise());
+                paths,
+                series,
+                listed(adviser.proposals, adviser.s),
+                adviser.advise(),
+                adviser.outage.map(Outage::stopped).orElse(List.of()));
     }
 
     /// Asks to start nodes that are sealed or stopped.
@@ -97,7 +103,8 @@ public final class Adviser {
                 List.of(),
                 Optional.empty(),
                 List.of(),
-                NextSteps.byHand(List.of(ManualSteps.start(nodes))));
+                NextSteps.byHand(List.of(ManualSteps.start(nodes))),
+                nodes);
     }
 
     /// Selects the mounts of the snapshot's namespace that need advice.
@@ -151,7 +158,7 @@ public final class Adviser {
     }
 
     private NextSteps advise() {
-        Optional<Outage> outage = Outage.of(s);
+
         List<FollowUp> steps = listed(proposals, s);
         Optional<ManualStep> unread = new ManualSteps(s).unread();
         if (outage.isPresent() && unread.isPresent()) {

@@ -3,7 +3,7 @@ package dev.reseat.reload.adviser;
 import dev.reseat.reload.FailoverCandidates;
 import dev.reseat.reload.Reporting;
 import dev.reseat.reload.adviser.ManualStep.Kind;
-import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.plan.ExpectedNodes;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.Namespace;
@@ -14,11 +14,11 @@ import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
-import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.MissedVersion;
 import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.Node;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,7 @@ record ManualSteps(Situation s) {
                         .distinct()
                         .toList();
         if (!standbys.isEmpty()) {
-            all.add(restartStandbys(standbys));
+            all.addAll(restartStandbys(standbys));
         }
         Map<String, List<String>> unregistered = new LinkedHashMap<>();
         for (Assessed mount : s.mounts()) {
@@ -57,8 +57,11 @@ record ManualSteps(Situation s) {
         return all;
     }
 
-    static ManualStep restartStandbys(List<String> standbys) {
-        return new ManualStep(Kind.RESTART_SERVER, MissedVersion.cure(standbys));
+    /// A restart could cost the quorum while another node is away.
+    List<ManualStep> restartStandbys(List<String> standbys) {
+        ManualStep restart = new ManualStep(Kind.RESTART_SERVER, MissedVersion.cure(standbys));
+        List<String> away = ExpectedNodes.absent(s.now());
+        return away.isEmpty() ? List.of(restart) : List.of(start(away), restart);
     }
 
     static ManualStep start(List<String> nodes) {
@@ -142,29 +145,26 @@ record ManualSteps(Situation s) {
                                 .formatted(Plurals.some(mounts))));
     }
 
-    /// Names the cause that a mount's state shows. Empty if it shows none: then a reload either helps or tells the cause.
-    Optional<ManualStep> cause(Assessed mount) {
-        Optional<String> error =
-                s.damage().places().stream()
-                        .filter(p ->
-                                p.mount().equals(mount.location())
-                                        && !Probe.Down.noBackend(p.words()))
-                        .map(Damage.Place::words)
-                        .findFirst()
-                        .or(() ->
-                                s.now().failuresOf(mount.location()).stream()
-                                        .map(FailedReload::words)
-                                        .findFirst());
-        if (error.isEmpty()) {
-            return Optional.empty();
+    /// Names the first cause that some mounts show. Empty if they show none: then a reload either helps or tells the cause.
+    Optional<ManualStep> cause(List<Assessed> mounts) {
+        Map<MountLocation, String> errors = new HashMap<>();
+        s.damage().places().stream()
+                .filter(p -> !Probe.Down.noBackend(p.words()))
+                .forEach(p -> errors.putIfAbsent(p.mount(), p.words()));
+        s.now().failures().standing().forEach(f -> errors.putIfAbsent(f.mount(), f.words()));
+        for (Assessed mount : mounts) {
+            String error = errors.get(mount.location());
+            if (error != null) {
+                String text =
+                        explain(error, mount)
+                                .map(PluginErrorGuide.Advice::sentences)
+                                .orElse(
+                                        "Remove what has made %s fail. The server log may say more."
+                                                .formatted(mount.mount().path()));
+                return Optional.of(new ManualStep(Kind.REMOVE_CAUSE, text));
+            }
         }
-        String text =
-                explain(error.get(), mount)
-                        .map(PluginErrorGuide.Advice::sentences)
-                        .orElse(
-                                "Remove what has made %s fail. The server log may say more."
-                                        .formatted(mount.mount().path()));
-        return Optional.of(new ManualStep(Kind.REMOVE_CAUSE, text));
+        return Optional.empty();
     }
 
     private Optional<PluginErrorGuide.Advice> explain(String error, Assessed mount) {

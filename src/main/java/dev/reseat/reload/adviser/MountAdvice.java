@@ -11,15 +11,22 @@ import java.util.Optional;
 /// @param mounts empty if the steps are about nodes
 /// @param series the runs that have left the mounts so; empty if none has
 /// @param possible also has the steps that can't be sent now
+/// @param stopped the nodes whose return these steps deal with
 public record MountAdvice(
         List<MountPath> mounts,
         Optional<RunSeries> series,
         List<FollowUp> possible,
-        NextSteps steps) {
+        NextSteps steps,
+        List<String> stopped) {
 
     public MountAdvice {
         mounts = List.copyOf(mounts);
         possible = List.copyOf(possible);
+        stopped = List.copyOf(stopped);
+    }
+
+    public MountAdvice with(NextSteps other) {
+        return new MountAdvice(mounts, series, possible, other, stopped);
     }
 
     /// Returns true if it names a step to send, or one by hand.

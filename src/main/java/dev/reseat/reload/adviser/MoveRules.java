@@ -181,9 +181,15 @@ final class MoveRules {
         for (int m = 0; m < plan.mounts().size(); m++) {
             PlannedMount then = plan.mounts().get(m);
             Optional<Assessed> is = s.now().mount(then.path());
+            // A move must not set a mount back that somebody else has moved on.
+            boolean movedOn =
+                    plan.choice().changesVersions()
+                            && is.filter(a -> !RunSeries.isAsLeft(plan, then, a.mount()))
+                                    .isPresent();
             skipped.set(
                     m,
-                    is.filter(Assessed::tainted).isPresent()
+                    movedOn
+                            || is.filter(Assessed::tainted).isPresent()
                             || (!isNamed(run, s)
                                     && is.filter(a -> waits(plan, then, a)).isEmpty()));
         }

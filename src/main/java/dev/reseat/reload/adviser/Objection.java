@@ -84,6 +84,24 @@ sealed interface Objection {
         }
     }
 
+    /// Somebody else has set a version since, which it would undo.
+    record OverwritesSetting(String why) implements Objection {
+        @Override
+        public Holds holds() {
+            return Holds.NOTHING;
+        }
+
+        @Override
+        public List<ManualStep> cure() {
+            return removeCause("Make sure that nobody needs the version that is set now.");
+        }
+
+        @Override
+        public Optional<String> note() {
+            return Optional.of(why);
+        }
+    }
+
     /// It ends a process in which other mounts still work.
     ///
     /// @param neighbors empty if none of them was read
@@ -165,15 +183,10 @@ sealed interface Objection {
     }
 
     /// Standbys would refuse it, because they are set to another version.
-    record StandbysMissedVersion(List<String> standbys) implements Objection {
+    record StandbysMissedVersion(List<ManualStep> cure) implements Objection {
         @Override
         public Holds holds() {
             return Holds.EVERYTHING;
-        }
-
-        @Override
-        public List<ManualStep> cure() {
-            return List.of(ManualSteps.restartStandbys(standbys));
         }
     }
 

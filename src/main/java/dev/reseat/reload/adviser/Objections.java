@@ -63,6 +63,7 @@ final class Objections {
                                 failedTwice(step, plan),
                                 needsNewerBuild(step),
                                 staysActive(step),
+                                overwritesSetting(plan),
                                 relapse(step, plan))
                         .flatMap(Optional::stream)
                         .toList();
@@ -241,6 +242,15 @@ final class Objections {
                 : Optional.empty();
     }
 
+    private static Optional<Objection> overwritesSetting(ReloadPlan plan) {
+        return plan.checks().stream()
+                .filter(c ->
+                        c.code() == Check.Code.OVERWRITES_SETTING
+                                && plan.choice().changesVersions())
+                .findFirst()
+                .map(c -> new Objection.OverwritesSetting(c.text()));
+    }
+
     private Optional<Objection> staysActive(FollowUp step) {
         if (!(step instanceof NextStep next) || step.kind() != Kind.STEP_DOWN) {
             return Optional.empty();
@@ -314,6 +324,7 @@ final class Objections {
         return Optional.of(
                 elsewhere.isPresent()
                         ? new Objection.SpreadsToNodes(elsewhere.get(), s.here())
-                        : new Objection.StandbysMissedVersion(standbys));
+                        : new Objection.StandbysMissedVersion(
+                                manualSteps.restartStandbys(standbys)));
     }
 }

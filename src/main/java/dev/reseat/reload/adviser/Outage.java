@@ -1,8 +1,10 @@
 package dev.reseat.reload.adviser;
 
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.plan.ExpectedNodes;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
@@ -31,19 +33,19 @@ record Outage(List<String> stopped, boolean leaderless, boolean blamed) {
         if (!s.traits().standbysCanCrash()) {
             return Optional.empty();
         }
-        ClusterSnapshot now = s.now().snapshot();
-        Stream<FailedReload.At> seenStopped =
+        List<String> absent = ExpectedNodes.absent(s.now());
+        Stream<String> failed = absent.stream().filter(node -> hasFailed(node, s));
+        Stream<String> seenStopped =
                 s.runs().stream()
                         .flatMap(run ->
-                                run.nodes().stream().filter(node -> run.hasStopped(node.name())))
-                        .map(node -> new FailedReload.At(node.name(), node.asked(), true));
-        List<String> stopped =
-                Stream.concat(s.open().stream().map(FailedReload::node), seenStopped)
-                        .filter(node -> node.missingFrom(now) && !node.removedFrom(now))
-                        .map(FailedReload.At::name)
-                        .distinct()
-                        .sorted()
-                        .toList();
+                                run.nodes().stream()
+                                        .filter(node ->
+                                                run.hasStopped(node.name()) && isRecent(run, s)))
+                        .filter(node ->
+                                absent.contains(node.name())
+                                        || isUnlisted(node, s.now().snapshot()))
+                        .map(PlannedNode::name);
+        List<String> stopped = Stream.concat(failed, seenStopped).distinct().sorted().toList();
         if (stopped.isEmpty()) {
             return Optional.empty();
         }
@@ -55,9 +57,24 @@ record Outage(List<String> stopped, boolean leaderless, boolean blamed) {
                                 .anyMatch(node -> hasFailed(node, s) || wasTried(node, s))));
     }
 
+    private static boolean isRecent(ReloadRun run, Situation s) {
+        return run.endedAt()
+                .filter(s.now().snapshot().begunAt().minus(FailedReload.RECENT)::isBefore)
+                .isPresent();
+    }
+
+    /// Without raft's members, a node that has stopped simply leaves the list.
+    private static boolean isUnlisted(PlannedNode node, ClusterSnapshot now) {
+        FailedReload.At at = new FailedReload.At(node.name(), node.asked(), true);
+        return now.listsStandbys() && at.in(now).isEmpty() && !at.removedFrom(now);
+    }
+
     private static boolean hasFailed(String node, Situation s) {
         return s.damage().at(node) > 0
-                || s.open().stream().anyMatch(f -> f.node().name().equals(node));
+                || s.open().stream()
+                        .anyMatch(f ->
+                                f.node().name().equals(node)
+                                        && f.recentAt(s.now().snapshot().begunAt()));
     }
 
     private static boolean wasTried(String node, Situation s) {

@@ -89,12 +89,9 @@ record Preparations(Situation s, StepPlanner planner) {
 
     private Needed byState(FollowUp step) {
         Set<MountPath> mounts = Situation.mountsOf(List.of(step));
-        return Needed.of(
-                s.mounts().stream()
-                        .filter(a -> (a.down() || a.failed()) && mounts.contains(a.mount().path()))
-                        .flatMap(a -> new ManualSteps(s).cause(a).stream())
-                        .limit(1)
-                        .toList());
+        List<Assessed> named =
+                s.mounts().stream().filter(a -> mounts.contains(a.mount().path())).toList();
+        return Needed.of(new ManualSteps(s).cause(named).stream().toList());
     }
 
     private Needed beforeRepair(FollowUp step, ReloadPlan plan) {

@@ -241,7 +241,10 @@ final class Situation {
 
     /// Returns true if the new version works nowhere. At chosen nodes it may work elsewhere, and a step-down tries none.
     boolean failedEverywhere() {
-        if (series.isEmpty() || (watched.isEmpty() && open.isEmpty())) {
+        if (series.isEmpty()
+                || (watched.isEmpty()
+                        && (open.isEmpty()
+                                || mounts.stream().noneMatch(a -> a.down() || a.failed())))) {
             return false;
         }
         ReloadRun run = run();

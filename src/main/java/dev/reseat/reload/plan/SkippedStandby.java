@@ -36,8 +36,7 @@ final class SkippedStandby {
         }
         Set<List<Object>> tried = new HashSet<>();
         for (FailedReload f : failures) {
-            if (isSkipped(f.node())
-                    && tried.add(List.of(f.node(), f.type(), f.plugin(), f.tried()))) {
+            if (isSkipped(f) && tried.add(List.of(f.node(), f.type(), f.plugin(), f.tried()))) {
                 List<String> others = endangered(f);
                 if (!others.isEmpty()) {
                     return Optional.of(check(f, others));
@@ -47,13 +46,17 @@ final class SkippedStandby {
         return Optional.empty();
     }
 
-    private boolean isSkipped(FailedReload.At node) {
+    private boolean isSkipped(FailedReload failure) {
+        FailedReload.At node = failure.node();
+        // A crashed standby stays listed for a while, and so in a global plan.
+        boolean mayHaveCrashed =
+                failure.suspected() && failure.recentAt(time) && node.missingFrom(now.snapshot());
         // A global reload also reaches the nodes that this token can't list.
         return node.alone()
                 && plan.origin().unlisted().isEmpty()
                 && !node.removedFrom(now.snapshot())
                 && node.in(now.snapshot()).filter(Node::active).isEmpty()
-                && (node.missingFrom(now.snapshot())
+                && (mayHaveCrashed
                         || plan.nodes().stream().noneMatch(n -> node.is(n.name(), n.asked())));
     }
 

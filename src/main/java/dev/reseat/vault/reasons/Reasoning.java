@@ -50,7 +50,7 @@ public record Reasoning(String question, String answer, String quote, List<Reaso
 
             return new Reasoning(
                     question(e),
-                    "It failed to start on %s  with this error."
+                    "It failed to start on %s with this error."
                             .formatted(known.get().node().name()),
                     known.get().words(),
                     reasons);

@@ -142,10 +142,10 @@ public record FailedReload(
 
     /// Returns a lost answer as a suspected failure if its node is missing, because the reload may have crashed it.
     public FailedReload seenIn(ClusterSnapshot snapshot) {
-        if (!unanswered() || !node.missingFrom(snapshot)) {
+        if (!unanswered() || !recentAt(snapshot.begunAt()) || !node.missingFrom(snapshot)) {
             return this;
         }
-        String why = "the node has never answered this reload, and is missing now.";
+        String why = "the node has never answered this reload, and doesn’t answer now.";
         return new FailedReload(
                 mount,
                 connection,
