@@ -12,11 +12,9 @@ import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.plan.PluginChange;
-import dev.reseat.reload.plan.StrandedMounts;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
 import dev.reseat.reload.state.EventText;
 import dev.reseat.reload.state.Progress;
-import dev.reseat.reload.state.RefusedScope;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.session.Approval;
 import dev.reseat.session.CheckedRun;
@@ -245,7 +243,7 @@ final class ChangeWorkflow {
             offerWayBack(plan);
         }
         if (!options.accepted.contains(Check.Code.NEIGHBOR_CANNOT_START.name())) {
-            StrandedMounts.along(now, plan)
+            session.along(now, plan)
                     .ifPresent(move ->
                             new OtherPlan(call, options, rehearse, now)
                                     .print(
@@ -485,23 +483,6 @@ final class ChangeWorkflow {
         return after;
     }
 
-    private void printNext(CheckedRun after, boolean done) {
-        Optional<ReloadChoice> globally = RefusedScope.globally(after.run(), after.now());
-        if (globally.isPresent()) {
-            out.say("");
-            out.say(RefusedScope.WHY);
-            new OtherPlan(call, options, false, after.now())
-                    .print(
-                            "RETRY",
-                            "Reload all nodes at once. If the plugin fails on the standbys, they can all crash",
-                            globally.get());
-        } else {
-            NextCommands.of(call, where, options, session, after)
-                    .asking(rehearse, askedPace)
-                    .print(done);
-        }
-    }
-
     private int end(Ended ended) {
         Progress progress = ended.progress();
         ReloadRun run = progress.run();
@@ -525,7 +506,9 @@ final class ChangeWorkflow {
             if (after.run().reportedErrors() > run.reportedErrors()) {
                 RunText.printMessages(after.run(), now.snapshot().catalog().known(), out);
             }
-            printNext(after, done);
+            NextCommands.of(call, where, options, session, after)
+                    .asking(rehearse, askedPace)
+                    .print(done);
         }
         boolean saved =
                 ReportSaver.deliver(call, new Journal.Stored(run.plan(), all), options.report);

@@ -21,6 +21,7 @@ import dev.reseat.vault.snapshot.TokenFacts;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Keeps a command from revoking its token unasked while the auth mount that has issued it is down. No later command could sign in.
 /// The token itself is never printed or stored.
@@ -50,9 +51,7 @@ final class LastToken {
 
     /// Offers the next steps on a terminal, until the mount works or the user gives up. Otherwise says what they need. Blocks.
     void keep(CheckedRun ended) {
-        // A document tells of one run.
-        CommandEnvironment.Keyboard keys =
-                call.environment().keyboard().filter(_ -> !out.json()).orElse(null);
+        CommandEnvironment.Keyboard keys = call.environment().keyboard().orElse(null);
         CheckedRun after = ended;
         for (Optional<String> mount = down(after); mount.isPresent(); mount = down(after)) {
             Optional<CheckedRun> later =
@@ -107,11 +106,18 @@ final class LastToken {
     }
 
     private CheckedRun take(ReloadChoice step, CheckedRun after) {
+        // The document tells of the first run alone.
+        ObjectNode first = out.document().deepCopy();
         try {
-            return CheckedRun.of(session, change.make(step), true);
+            ReloadRun run = change.make(step);
+            first.putArray("next");
+            out.note("The run %s has followed this one.".formatted(RunText.id(run.plan().id())));
+            return CheckedRun.of(session, run, true);
         } catch (CommandFailure refused) {
             out.note(refused.why());
             return CheckedRun.of(session, after.run(), false);
+        } finally {
+            out.document().removeAll().setAll(first);
         }
     }
 

@@ -345,7 +345,9 @@ record NextCommands(
                 .forEach(m -> command.option("--mount", m));
         command.option("--to", step.version());
         List<PlannedNode> nodes = nodes(step);
-        if (afterRun && withoutAddressed(nodes).isEmpty()) {
+        if (afterRun
+                && withoutAddressed(nodes).isEmpty()
+                && !Scope.isGlobalForWantOfNodes(step, now)) {
             command.option(
                     "--scope",
                     EnumOptions.of(Scope.of(ChoiceBuilder.of(step, ChoiceBuilder.USUAL_PACE))));

@@ -2,6 +2,7 @@ package dev.reseat.session;
 
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.StartEvidence;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
@@ -9,8 +10,12 @@ import dev.reseat.reload.rehearsal.TrialText;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
+import dev.reseat.vault.snapshot.ProcessKey;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -52,6 +57,22 @@ final class KnownStarts {
     private Optional<Asked> about(ReloadPlan plan) {
         RehearsedVersions.Subject subject = RehearsedVersions.Subject.of(plan);
         return asked.filter(a -> a.subject().equals(subject));
+    }
+
+    /// Returns all that is known about the programs of a plan and of its neighbors.
+    synchronized StartEvidence evidence(ReloadPlan plan, FailedReloads failures) {
+        List<PluginChange> started = PluginChange.startedBy(plan);
+        Map<ProcessKey, List<PlannedNode>> lacking = new HashMap<>();
+        for (Trial trial : about(plan).map(a -> a.result().trials()).orElse(List.of())) {
+            PluginChange build = trial.change();
+            if (trial.outcome() instanceof RehearsalResult.Missing && !build.isIn(started)) {
+                lacking.computeIfAbsent(
+                                new ProcessKey(build.type(), build.plugin(), build.to().version()),
+                                _ -> new ArrayList<>())
+                        .add(trial.node());
+            }
+        }
+        return TrialText.evidence(plan, trials(plan, failures)).with(lacking);
     }
 
     /// Counts a good start as untried if that version has failed on the node since.

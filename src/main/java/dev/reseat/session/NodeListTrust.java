@@ -41,7 +41,12 @@ final class NodeListTrust {
         if (!now.traits().offersNodeByNode() || !(now.nodes() instanceof Part.Known<?>)) {
             return Optional.empty();
         }
-        if (now.raft().known().isPresent() && now.unlisted().isEmpty()) {
+        // Reseat's list also has the nodes that it remembers, and one without a route looks
+        // stopped.
+        boolean seemsStopped =
+                now.nodes().known().orElseThrow().stream()
+                        .anyMatch(n -> n.absent() && !n.seal().closed());
+        if (now.raft().known().isPresent() && now.unlisted().isEmpty() && !seemsStopped) {
             return Optional.empty();
         }
         return now.active().filter(n -> n.failure().isEmpty() && n.way() == Node.Way.OWN);

@@ -6,6 +6,7 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunningNodes;
 import dev.reseat.reload.ScopeText;
+import dev.reseat.reload.advice.NextStep;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
@@ -62,6 +63,14 @@ public enum Scope {
         return now.snapshot().traits().standbysCanCrash()
                 && !now.snapshot().onlyGlobal()
                 && (version != null || hasExternal(target, now));
+    }
+
+    /// Returns true if a step is global only because the nodes can't take turns now. After a failover, that may change in seconds.
+    public static boolean isGlobalForWantOfNodes(NextStep step, Assessment now) {
+        ReloadTarget mounts = new ReloadTarget.OfMounts(step.mounts());
+        return step.scope() == ReloadScope.GLOBAL
+                && mayGoNodeByNode(now, mounts, step.version(), Optional.empty(), 0)
+                && usual(now, mounts, step.version(), List.of()) == GLOBAL;
     }
 
     private static boolean hasExternal(ReloadTarget target, Assessment now) {

@@ -22,10 +22,10 @@ import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.plan.Planner;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.plan.RehearsalLimits;
+import dev.reseat.reload.plan.StrandedMounts;
 import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
-import dev.reseat.reload.rehearsal.TrialText;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.Cluster;
@@ -318,7 +318,7 @@ public final class Session {
                 new Planner(
                         shared.clock(),
                         mount -> shared.testReads().of(connection, mount),
-                        plan -> TrialText.evidence(plan, known.trials(plan, failures.known())));
+                        plan -> known.evidence(plan, failures.known()));
         ReloadPlan plan =
                 planner.plan(
                         now.with(failures.known()),
@@ -369,10 +369,15 @@ public final class Session {
         if (PluginChange.startedBy(draft).isEmpty() || !connection.reaches(draft)) {
             return Optional.empty();
         }
-        List<PluginChange> builds = PluginChange.neededFor(draft, now.snapshot().programs());
+        List<PluginChange> builds = PluginChange.neededFor(draft, now.snapshot());
         return Optional.of(
                 shared.starts()
                         .answered(draft, now, shared.runs().askNodes(connection, draft, builds)));
+    }
+
+    /// Finds the move that also has the mounts which a plan would leave down. Asks nobody.
+    public Optional<ReloadChoice> along(Assessment now, ReloadPlan plan) {
+        return StrandedMounts.along(now, plan, shared.starts().evidence(plan, failures.known()));
     }
 
     /// Returns on which nodes the versions of a plan are known to start or to fail.

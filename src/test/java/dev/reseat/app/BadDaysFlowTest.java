@@ -95,7 +95,7 @@ class BadDaysFlowTest {
         ReloadChoice choice =
                 new ReloadChoice(dns, ReloadScope.GLOBAL, Pace.CAREFUL, List.of(), "v1.6.0");
         ReloadPlan plan = operator.plan(choice);
-        List<PluginChange> needed = PluginChange.neededFor(plan, operator.read().programs());
+        List<PluginChange> needed = PluginChange.neededFor(plan, operator.read());
 
         RehearsalResult rows = ProgramRow.ofAll(operator.cluster(), plan, needed, threads);
 

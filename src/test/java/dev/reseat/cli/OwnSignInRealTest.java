@@ -42,6 +42,10 @@ class OwnSignInRealTest {
             assertFalse(asked.err().contains("needs another token"), asked::toString);
             assertEquals(200, signIn(server));
 
+            Result document = user().types("y", "y", "y").json(MOVE).ends(3);
+            assertEquals("v1.1.0", document.text("/plan/choice/version"), document::toString);
+            assertEquals(200, signIn(server), document::toString);
+
             Result script = user().json(MOVE).ends(3);
             assertEquals("SIGN_IN", script.text("/next/0/before/0/kind"), script::toString);
             assertNotEquals(200, signIn(server), "nothing goes back unasked");

@@ -53,8 +53,7 @@ public final class Plans {
 
     /// A planner without test reads.
     public static Planner planner(InstantSource clock) {
-        return new Planner(
-                clock, _ -> Optional.empty(), _ -> new StartEvidence(List.of(), false, List.of()));
+        return new Planner(clock, _ -> Optional.empty(), _ -> StartEvidence.NONE);
     }
 
     public static ReloadPlan of(ClusterSnapshot snapshot, ReloadChoice choice) {

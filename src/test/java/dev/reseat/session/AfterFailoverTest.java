@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// A node that has just become active, and lists only one of its two standbys for four seconds.
@@ -127,6 +128,23 @@ class AfterFailoverTest {
         cluster.leads(
                 () -> new Part.Unreadable<>(new VaultFailure.NotOffered(Example.tried(), "")));
         assertFalse(session.next(session.connection()).awaitLead(said::add));
+    }
+
+    @Test
+    void aRememberedNodeWithoutARouteDoesNotCompleteTheList() {
+        cluster.bringBack("bao-2");
+        cluster.stop("bao-2");
+        List<Raft.Server> three =
+                Stream.of("a", "b", "c")
+                        .map(id -> new Raft.Server(id, id + ":8201", id.equals("a"), true))
+                        .toList();
+        session.see(
+                Assessment.of(
+                        cluster.snapshot()
+                                .withRaft(
+                                        Example.known(new Raft(three, Example.known(Map.of()))))));
+
+        assertTrue(session.awaitLead(said::add));
     }
 
     @Test

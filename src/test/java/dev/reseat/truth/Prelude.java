@@ -4,6 +4,7 @@ import dev.reseat.real.fixtures.Operator;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.StartEvidence;
 import dev.reseat.reload.plan.StrandedMounts;
 import dev.reseat.servers.PluginFile;
 import dev.reseat.vault.snapshot.Assessment;
@@ -101,7 +102,7 @@ enum Prelude {
                                 all.version(),
                                 all.byBatch(),
                                 all.pinning()));
-        return StrandedMounts.along(Assessment.of(operator.read()), one)
+        return StrandedMounts.along(Assessment.of(operator.read()), one, StartEvidence.NONE)
                 .map(operator::plan)
                 .orElse(one);
     }

@@ -190,6 +190,16 @@ sealed interface Objection {
         }
     }
 
+    /// A policy has refused the last two runs.
+    record RefusedTwice() implements Objection {
+        @Override
+        public List<ManualStep> cure() {
+            String text =
+                    "The server has refused this reload twice. Use a token whose policy allows its parameters.";
+            return List.of(new ManualStep(ManualStep.Kind.SIGN_IN, text));
+        }
+    }
+
     /// The node has stayed active after the last step-down.
     record StaysActive(String node) implements Objection {
         @Override

@@ -12,6 +12,7 @@ import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.advice.Repair;
 import dev.reseat.reload.advice.SharedFiles;
 import dev.reseat.reload.state.ConnectionResults;
+import dev.reseat.reload.state.RefusedScope;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
@@ -63,6 +64,7 @@ final class Objections {
                                 failedTwice(step, plan),
                                 needsNewerBuild(step),
                                 staysActive(step),
+                                refusedTwice(step),
                                 overwritesSetting(plan),
                                 relapse(step, plan))
                         .flatMap(Optional::stream)
@@ -249,6 +251,14 @@ final class Objections {
                                 && plan.choice().changesVersions())
                 .findFirst()
                 .map(c -> new Objection.OverwritesSetting(c.text()));
+    }
+
+    /// A way back still sets the earlier version.
+    private Optional<Objection> refusedTwice(FollowUp step) {
+        long refused = s.runs().reversed().stream().takeWhile(RefusedScope::isRefused).count();
+        return refused > 1 && step.kind() != Kind.GO_BACK
+                ? Optional.of(new Objection.RefusedTwice())
+                : Optional.empty();
     }
 
     private Optional<Objection> staysActive(FollowUp step) {

@@ -285,7 +285,7 @@ final class Situation {
 
     /// Returns true if a policy has refused a run of the series for its scope, and would refuse each step like it.
     boolean scopeRefused() {
-        return runs().stream().anyMatch(run -> RefusedScope.globally(run, now).isPresent());
+        return runs().stream().anyMatch(run -> RefusedScope.needsGlobal(run, now));
     }
 
     /// Tells steps what their move has done so far, and which scope the server takes.

@@ -97,7 +97,7 @@ record StepList(Situation s, List<TriedStep> tried) {
         if (s.scopeRefused() && !offers().isEmpty()) {
             notes.add(
                     RefusedScope.WHY
-                            + " So these steps reload all nodes at once. If the plugin fails on the standbys, they can all crash.");
+                            + " So these steps use the scope global. If the plugin fails on the standbys, they can all crash.");
         }
         if (!run.reports().suspects().isEmpty()) {
             notes.add(

@@ -163,7 +163,8 @@ public final class Planner {
                         new ReportChecks(snapshot, nodes).reporting(choice.scope()),
                         List.of());
         SharedProcesses processes = new SharedProcesses(assessment, bare);
-        StrandedMounts stranded = new StrandedMounts(assessment, bare, processes);
+        StrandedMounts stranded =
+                new StrandedMounts(assessment, bare, processes, evidence.apply(bare));
         Set<MountPath> together = stranded.together(bare);
         if (!together.isEmpty()) {
             StepSplitter.Order order = new StepSplitter.Order(canaries, unfinished, together);

@@ -4,9 +4,10 @@ import dev.reseat.reload.ExpectedBuild;
 import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.reload.SharedProcess;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -57,12 +58,24 @@ public record PluginChange(PluginType type, String plugin, PluginBuild from, Plu
     }
 
     /// Lists the builds that the plan starts, and up to 20 of other mounts if a standby may restart them too.
-    ///
-    /// @param all the programs of all mounts
-    public static List<PluginChange> neededFor(ReloadPlan plan, Set<Plugin> all) {
+    /// Where a node tells of a missing file, adds those with which the neighbors of a shared process start again.
+    public static List<PluginChange> neededFor(ReloadPlan plan, ClusterSnapshot now) {
         List<PluginChange> needed = startedBy(plan);
+        if (plan.traits().hazards().failureRestartsNode()) {
+            for (SharedProcess process : plan.processes()) {
+                now.catalog()
+                        .known()
+                        .flatMap(catalog ->
+                                catalog.row(process.type(), process.plugin(), process.version()))
+                        .ifPresent(row ->
+                                add(
+                                        needed,
+                                        new PluginChange(
+                                                row.type(), row.name(), row.build(), row.build())));
+            }
+        }
         if (plan.mayRestartStandbys()) {
-            all.stream()
+            now.programs().stream()
                     .map(p -> new PluginChange(p.type(), p.name(), p.build(), p.build()))
                     .filter(other -> !other.isIn(needed))
                     .limit(MOST_OTHERS)

@@ -18,7 +18,8 @@ record ReplicationChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fo
             return;
         }
         StandbyFiles.ofPlainStandbys(snapshot, found)
-                .ifPresent(files -> files.forNewPrograms(plan));
+                .ifPresent(files -> files.forNewPrograms(plan, false));
+        new StandbyFiles(snapshot, found).forNewPrograms(plan, true);
         boolean global = plan.choice().scope() == ReloadScope.GLOBAL;
         Optional<Replication> known = snapshot.replication().known();
         if (known.isPresent()) {
@@ -33,6 +34,7 @@ record ReplicationChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fo
     private void others(Replication replication, boolean global) {
         List<String> reached = global ? replication.performance() : List.of();
         boolean changes = !PluginChange.of(plan).isEmpty();
+        String needed = new StandbyFiles(snapshot, found).needed(plan);
         if (!reached.isEmpty()) {
             found.warn(
                     RiskKind.HITS_OTHERS,
@@ -40,7 +42,7 @@ record ReplicationChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fo
                     "By Vault’s documents, this also reloads the replicated clusters: %s. Reseat can’t check them.%s"
                             .formatted(
                                     String.join(", ", reached),
-                                    changes ? " Their nodes need the new program first." : ""));
+                                    changes ? " Their nodes need " + needed + " first." : ""));
         }
         List<String> later =
                 Stream.concat(
@@ -51,8 +53,8 @@ record ReplicationChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fo
         if (changes && !later.isEmpty()) {
             found.note(
                     Code.NEEDS_FILE,
-                    "These replicated clusters aren’t reloaded, but need the new program before they next start it: %s."
-                            .formatted(String.join(", ", later)));
+                    "These replicated clusters aren’t reloaded, but need %s before they next start it: %s."
+                            .formatted(needed, String.join(", ", later)));
         }
     }
 }

@@ -106,12 +106,18 @@ final class StandbyFiles {
         if (newPrograms(plan).isEmpty()) {
             found.pass(Code.STANDBYS_RUN_NOTHING, "Standbys don’t run plugins on this server.");
         }
-        forNewPrograms(plan);
+        forNewPrograms(plan, false);
+        forNewPrograms(plan, true);
     }
 
     /// Adds one check for each program that the plan starts anew.
-    void forNewPrograms(ReloadPlan plan) {
+    ///
+    /// @param signed true for the signed releases, which every node needs to become active; false for the others
+    void forNewPrograms(ReloadPlan plan, boolean signed) {
         for (Plugin p : newPrograms(plan)) {
+            if (folder(p).isPresent() != signed || named().isEmpty()) {
+                continue;
+            }
             String stake =
                     folder(p).isPresent()
                             ? ". " + ReleaseFolder.STAKE
@@ -132,6 +138,12 @@ final class StandbyFiles {
                             text + inPods(plan, p),
                             command(plan, p, standbys)));
         }
+    }
+
+    /// Names what the nodes of other clusters need for a plan.
+    String needed(ReloadPlan plan) {
+        boolean signed = newPrograms(plan).stream().anyMatch(p -> folder(p).isPresent());
+        return signed ? "the whole folder of the new release" : "the new program";
     }
 
     /// Names the nodes that are sealed or stopped, with the programs that they start when they return.

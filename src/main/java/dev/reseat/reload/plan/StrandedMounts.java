@@ -2,10 +2,12 @@ package dev.reseat.reload.plan;
 
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RiskKind;
+import dev.reseat.reload.StartEvidence;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.plan.SharedProcesses.Member;
 import dev.reseat.text.Plurals;
@@ -34,6 +36,7 @@ import java.util.stream.Stream;
 public final class StrandedMounts {
 
     private final List<Lost> lost = new ArrayList<>();
+    private final StartEvidence evidence;
 
     /// A shared process that can't start again.
     ///
@@ -47,7 +50,9 @@ public final class StrandedMounts {
             Set<MountLocation> members,
             Set<MountLocation> working) {}
 
-    StrandedMounts(Assessment now, ReloadPlan plan, SharedProcesses processes) {
+    StrandedMounts(
+            Assessment now, ReloadPlan plan, SharedProcesses processes, StartEvidence evidence) {
+        this.evidence = evidence;
         Catalog catalog = now.snapshot().catalog().known().orElse(null);
         if (catalog == null) {
             return;
@@ -77,6 +82,21 @@ public final class StrandedMounts {
                     missing + " isn’t in the catalog",
                     "register %s again".formatted(label),
                     members,
+                    now);
+            return;
+        }
+        List<PlannedNode> lacking = evidence.lacking().getOrDefault(process, List.of());
+        if (!lacking.isEmpty()) {
+            String nodes = Plurals.some(lacking.stream().map(PlannedNode::name).toList());
+            List<Member> there =
+                    members.stream()
+                            .filter(m -> lacking.stream().anyMatch(n -> n.asked().equals(m.node())))
+                            .toList();
+            add(
+                    process,
+                    "the program of %s is missing on %s".formatted(row.get().fullName(), nodes),
+                    "copy that program there again",
+                    there,
                     now);
             return;
         }
@@ -193,11 +213,12 @@ public final class StrandedMounts {
     }
 
     /// Finds the move that takes the mounts along which a plan would leave down. It has only the mounts of their plugin.
-    public static Optional<ReloadChoice> along(Assessment now, ReloadPlan plan) {
+    public static Optional<ReloadChoice> along(
+            Assessment now, ReloadPlan plan, StartEvidence evidence) {
         if (!plan.says(Code.NEIGHBOR_CANNOT_START)) {
             return Optional.empty();
         }
-        return new StrandedMounts(now, plan, new SharedProcesses(now, plan)).along(plan);
+        return new StrandedMounts(now, plan, new SharedProcesses(now, plan), evidence).along(plan);
     }
 
     private Optional<ReloadChoice> along(ReloadPlan plan) {

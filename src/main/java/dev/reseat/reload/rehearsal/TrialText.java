@@ -69,10 +69,12 @@ public final class TrialText {
                         .ifPresent(known::add);
             }
         }
-        asked.trials().stream()
-                .filter(t -> t.fails() && t.node().role() != NodeRole.ACTIVE)
-                .filter(t -> !t.change().isIn(started))
-                .forEach(known::add);
+        if (plan.mayRestartStandbys()) {
+            asked.trials().stream()
+                    .filter(t -> t.fails() && t.node().role() != NodeRole.ACTIVE)
+                    .filter(t -> !t.change().isIn(started))
+                    .forEach(known::add);
+        }
         return known;
     }
 

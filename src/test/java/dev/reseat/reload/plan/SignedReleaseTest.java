@@ -52,6 +52,17 @@ class SignedReleaseTest {
     }
 
     @Test
+    void performanceStandbysNeedItToo() {
+        ReloadPlan plan =
+                CheckedPlans.local(
+                        withCommand(CheckedPlans.tuned(Example.ENTERPRISE), FOLDER + "/docs"));
+
+        assertEquals(
+                List.of("bao-1", "bao-2"),
+                only(plan, Code.NEEDS_FILE, "can’t become active").nodes());
+    }
+
+    @Test
     void aStepDownNamesEachFolderEvenIfNoMountUsesIt() {
         for (ServerTraits traits : List.of(Example.VAULT_1_20, Example.ENTERPRISE)) {
             ClusterSnapshot unused =

@@ -7,20 +7,28 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
+import dev.reseat.fakes.FakeCluster;
+import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.Check.Level;
 import dev.reseat.reload.Pace;
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.StartEvidence;
 import dev.reseat.reload.Step;
+import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.session.Approval;
+import dev.reseat.session.Session;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
@@ -85,7 +93,8 @@ class StrandedMountsTest {
         ReloadPlan along =
                 Plans.of(
                         now,
-                        StrandedMounts.along(Assessment.of(now), ofBilling(now)).orElseThrow());
+                        StrandedMounts.along(Assessment.of(now), ofBilling(now), StartEvidence.NONE)
+                                .orElseThrow());
         assertEquals(List.of("set crm/", "[billing/, crm/]"), requests(along));
         assertEquals(List.of(), Approval.risks(along));
         assertSays(along, Level.WARNING, Code.RELOADS_TOGETHER, "billing/", "crm/");
@@ -129,7 +138,9 @@ class StrandedMountsTest {
                 Code.NEIGHBOR_CANNOT_START,
                 "team/crm/",
                 "First register v1.0.0 again");
-        assertEquals(Optional.empty(), StrandedMounts.along(Assessment.of(now), plan));
+        assertEquals(
+                Optional.empty(),
+                StrandedMounts.along(Assessment.of(now), plan, StartEvidence.NONE));
     }
 
     @Test
@@ -158,6 +169,33 @@ class StrandedMountsTest {
                 Code.NEIGHBOR_CANNOT_START,
                 "crm/",
                 "taken the file");
+    }
+
+    @Test
+    void aNodeThatLacksTheOldProgramStrandsThemToo() {
+        FakeCluster cluster =
+                new FakeCluster(Plans.snapshot(Example.BAO_2_7, List.of(BILLING, CRM)));
+        PluginChange old = new PluginChange(PluginType.SECRET, "docs", Plans.OLD, Plans.OLD);
+        PlannedNode active = PlannedNode.of(Example.threeNodes().getFirst());
+        RehearsalResult.Trial missing =
+                new RehearsalResult.Trial(old, active, new RehearsalResult.Missing("no such file"));
+        Session session =
+                Session.open(
+                        cluster.connection(Environment.STAGING),
+                        FakeRuns.willing().having(new RehearsalResult(List.of(missing), "")),
+                        () -> Example.START,
+                        (_, _) -> Optional.empty());
+        Assessment now = session.read();
+
+        ReloadPlan plan = session.plan(ofBilling(now.snapshot()).choice());
+
+        assertTrue(
+                PluginChange.neededFor(plan, now.snapshot()).contains(old),
+                "the nodes are asked for it");
+        assertSays(plan, Level.WARNING, Code.NEIGHBOR_CANNOT_START, "crm/", "missing on bao-0");
+        assertEquals(
+                List.of("set crm/", "[billing/, crm/]"),
+                requests(session.plan(session.along(now, plan).orElseThrow())));
     }
 
     @Test

@@ -42,6 +42,7 @@ import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginProgram;
 import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.TokenFacts;
 import dev.reseat.vault.traits.Product;
@@ -154,10 +155,17 @@ class RehearsalTest {
     /// Each would cost a request at every node.
     @Test
     void aClusterWithManyPluginsIsNotAskedForEachOfTheirPrograms() {
-        Set<Plugin> many =
+        List<Plugin> rows =
                 IntStream.range(0, 500)
-                        .mapToObj(i -> new Plugin(PluginType.SECRET, "p" + i, Plans.NEW, false, ""))
-                        .collect(Collectors.toSet());
+                        .mapToObj(i -> Example.row("p" + i + "/", "p" + i, Plans.NEW))
+                        .toList();
+        ClusterSnapshot many =
+                Example.snapshot(
+                        BAO_2_7,
+                        rows.stream()
+                                .map(p -> Example.mount(p.name() + "/", p.name(), Plans.NEW))
+                                .toList(),
+                        rows);
         assertEquals(
                 PluginChange.startedBy(plan).size() + 20,
                 PluginChange.neededFor(plan, many).size());

@@ -1,16 +1,22 @@
 package dev.reseat.reload.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeClock;
 import dev.reseat.fakes.LivingCluster;
 import dev.reseat.fakes.MemoryJournal;
 import dev.reseat.fakes.Plans;
+import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.SecretValues;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.execute.Runner;
 import dev.reseat.reload.journal.JournalException;
+import dev.reseat.session.ChoiceBuilder;
 import dev.reseat.session.Scope;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.snapshot.Assessment;
@@ -44,12 +50,27 @@ class RefusedScopeTest {
 
     @Test
     void theSameMoveIsOfferedGlobally() throws JournalException {
+        NextSteps next = Plans.after(RunSeries.of(refusedMove(walk())), cluster.snapshot());
+
         ReloadChoice global =
-                RefusedScope.globally(refusedMove(walk()), Assessment.of(cluster.snapshot()))
-                        .orElseThrow();
+                ChoiceBuilder.of(next.recommended().orElseThrow().step(), Pace.CAREFUL);
         assertEquals(
                 List.of(Scope.GLOBAL, Plans.NEW.version()),
                 Arrays.asList(Scope.of(global), global.version()));
+        assertEquals(1, next.of(NextStep.Kind.GO_BACK).size());
+    }
+
+    @Test
+    void notOnceThatWasRefusedToo() throws JournalException {
+        ReloadRun first = refusedMove(walk());
+        cluster.refuse(3, new Answer.Refused(403, "permission denied", "no policy allows it"));
+        RunSeries both = new RunSeries(List.of(first, refusedMove(cluster.move().choice())));
+
+        assertEquals(
+                Optional.empty(),
+                Plans.after(both, cluster.snapshot())
+                        .recommended()
+                        .filter(o -> o.kind() != NextStep.Kind.GO_BACK));
     }
 
     @Test
@@ -57,14 +78,13 @@ class RefusedScopeTest {
         ReloadRun run = refusedMove(walk());
         ClusterSnapshot after =
                 cluster.snapshot().withRights(Example.known(new Capabilities(Map.of())));
-        assertEquals(Optional.empty(), RefusedScope.globally(run, Assessment.of(after)));
+        assertFalse(RefusedScope.needsGlobal(run, Assessment.of(after)));
     }
 
     @Test
     void notAfterAGlobalRun() throws JournalException {
-        assertEquals(
-                Optional.empty(),
-                RefusedScope.globally(
+        assertFalse(
+                RefusedScope.needsGlobal(
                         refusedMove(cluster.move().choice()), Assessment.of(cluster.snapshot())));
     }
 }

@@ -6,7 +6,6 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
-import dev.reseat.reload.plan.StrandedMounts;
 import dev.reseat.session.ChoiceBuilder;
 import dev.reseat.session.Scope;
 import dev.reseat.session.Session;
@@ -84,6 +83,6 @@ record PlanInput(
                 plan,
                 session.alarming(plan, recommended),
                 needsAllNodes,
-                StrandedMounts.along(now, plan));
+                session.along(now, plan));
     }
 }

@@ -7,18 +7,21 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadChoice.Pinning;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.advice.NextStep;
 import dev.reseat.session.ChoiceBuilder;
 import dev.reseat.session.Scope;
 import dev.reseat.session.VersionOptions;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleIntegerProperty;
@@ -60,6 +63,9 @@ public final class PlanOptions {
     /// The planned change, if the plan reloads no mounts.
     private Optional<ReloadTarget> change = Optional.empty();
 
+    /// The nodes of a step that takes all of them. Those that the cluster lists only later join them.
+    private List<NodeAddress> allNodes = List.of();
+
     /// True after signing in again, until the list of nodes is read.
     private boolean unchecked;
 
@@ -81,10 +87,19 @@ public final class PlanOptions {
                 target.get() == BY_PLUGIN,
                 chosen.filter(s -> s.offeredBy(snapshot.traits())),
                 pace.get(),
-                nodes.get(),
+                nodes(snapshot),
                 version.get(),
                 change,
                 earlier);
+    }
+
+    private List<NodeAddress> nodes(ClusterSnapshot snapshot) {
+        if (allNodes.isEmpty() || !allNodes.equals(nodes.get())) {
+            return nodes.get();
+        }
+        return Stream.concat(allNodes.stream(), Scope.inService(snapshot).stream().map(Node::asked))
+                .distinct()
+                .toList();
     }
 
     private void check(ClusterSnapshot snapshot) {
@@ -99,6 +114,7 @@ public final class PlanOptions {
     /// Resets what must not silently become part of the next plan.
     void reset() {
         recommended = Optional.empty();
+        allNodes = List.of();
         meant = Set.of();
         earlier = List.of();
         restorePace();
@@ -131,6 +147,7 @@ public final class PlanOptions {
         meant = from.meant;
         recommended = from.recommended;
         earlier = from.earlier;
+        allNodes = from.allNodes;
         change = from.change;
         version.set(from.version.get());
         target.set(from.target.get());
@@ -175,6 +192,7 @@ public final class PlanOptions {
         recommended = Optional.empty();
         meant = Set.copyOf(mounts);
         earlier = choice.earlier();
+        allNodes = List.of();
         restorePace();
         if (choice.pace() == Pace.TOGETHER) {
             ownPace = Optional.of(pace.get());
@@ -186,6 +204,15 @@ public final class PlanOptions {
         target.set(choice.target() instanceof ReloadTarget.OfPlugin ? BY_PLUGIN : BY_MOUNTS);
         scope.set(SCOPES.indexOf(Scope.of(choice)));
         nodes.set(choice.nodes());
+    }
+
+    /// Keeps a step for the whole cluster open for nodes that a new active node hasn't listed yet.
+    void reachAll(NextStep step, Assessment now) {
+        if (step.allNodes()) {
+            allNodes = nodes.get();
+        } else if (Scope.isGlobalForWantOfNodes(step, now)) {
+            scope.set(USUAL_SCOPE);
+        }
     }
 
     /// Notes that the present options are those of a recommended step.

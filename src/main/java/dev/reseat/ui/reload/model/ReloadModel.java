@@ -8,6 +8,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.advice.FollowUp;
+import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.session.Approval;
@@ -429,6 +430,9 @@ public final class ReloadModel {
         if (wanted.target() instanceof ReloadTarget.OfMounts(var mounts)) {
             selection.set(mounts);
             options.follow(mounts, wanted);
+            if (step instanceof NextStep reload) {
+                assessmentProperty().get().ifPresent(now -> options.reachAll(reload, now));
+            }
         } else {
             selection.clear();
             options.change(wanted.target());
