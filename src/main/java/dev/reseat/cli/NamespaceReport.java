@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Names the namespaces below that need attention, each with the command that advises there.
+/// Names the other namespaces that need attention, each with the command that advises there.
 record NamespaceReport(Invocation call, ClusterOptions where, Connection on) {
 
     /// Limits the namespaces that are listed for people. The document has all.

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Finds the namespaces below the snapshot's in which external mounts need attention. Pure.
+/// Finds the namespaces below the snapshot's in which external mounts need attention, and any other that fails its check. Pure.
 public final class OtherNamespaces {
 
     private final Assessment now;
@@ -25,7 +25,7 @@ public final class OtherNamespaces {
     public static SortedMap<Namespace, Set<Health.Concern>> of(Assessment now) {
         OtherNamespaces others = new OtherNamespaces(now);
         now.snapshot().external().rows().stream()
-                .filter(row -> others.isBelow(row.mount()))
+                .filter(row -> others.isOther(row.mount()))
                 .forEach(others::add);
         now.failures()
                 .standing()
@@ -34,14 +34,19 @@ public final class OtherNamespaces {
         return others.found;
     }
 
+    private boolean isOther(MountLocation mount) {
+        return !mount.namespace().equals(now.snapshot().namespace());
+    }
+
     private boolean isBelow(MountLocation mount) {
         Namespace here = now.snapshot().namespace();
-        return !mount.namespace().equals(here)
-                && (here.root() || mount.namespace().path().startsWith(here.path() + "/"));
+        return here.root() || mount.namespace().path().startsWith(here.path() + "/");
     }
 
     private void add(MountLocation mount, Health.Concern concern) {
-        if (isBelow(mount)) {
+        boolean failsCheck =
+                concern == Health.Concern.DOWN || concern == Health.Concern.LAST_RELOAD_FAILED;
+        if (isOther(mount) && (failsCheck || isBelow(mount))) {
             found.computeIfAbsent(mount.namespace(), _ -> EnumSet.noneOf(Health.Concern.class))
                     .add(concern);
         }

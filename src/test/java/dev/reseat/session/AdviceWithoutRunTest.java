@@ -269,6 +269,36 @@ class AdviceWithoutRunTest {
                 OtherNamespaces.of(Assessment.of(now)));
     }
 
+    /// Otherwise the check would fail, and name nothing to do.
+    @Test
+    void aNamespaceBesideThisOneIsNamedOnlyIfItFailsTheCheck() {
+        List<ExternalMounts.Row> rows =
+                List.of(
+                        new ExternalMounts.Row(
+                                Example.address("bao-0"),
+                                below("a"),
+                                "docs",
+                                Plans.NEW,
+                                "backend is nil",
+                                false),
+                        Example.running("bao-0", "b", BILLING, Example.build("v0.1.0")));
+        ClusterSnapshot root = rig.snapshot();
+        Assessment now =
+                Assessment.of(
+                        ClusterSnapshot.awaited(
+                                        root.traits(),
+                                        root.clusterName(),
+                                        new Namespace("team"),
+                                        root.begunAt())
+                                .withCatalog(root.catalog())
+                                .withNodes(root.nodes())
+                                .withExternal(Example.known(new ExternalMounts(rows, List.of()))));
+
+        assertTrue(new Health(now).concerns().contains(Health.Concern.DOWN));
+        assertEquals(
+                Map.of(new Namespace("a"), Set.of(Health.Concern.DOWN)), OtherNamespaces.of(now));
+    }
+
     private static MountLocation below(String namespace) {
         return new MountLocation(new Namespace(namespace), new MountPath(BILLING));
     }
