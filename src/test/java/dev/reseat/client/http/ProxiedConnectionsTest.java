@@ -65,8 +65,11 @@ class ProxiedConnectionsTest {
     void theServerIsAskedThroughIt() throws Exception {
         answer(
                 "{\"initialized\":true,\"sealed\":false,\"version\":\"2.7.2\",\"commit_date\":\"x\"}");
-        answer("{\"initialized\":true,\"sealed\":false,\"standby\":false}");
-        answer("{\"ha_enabled\":false}");
+        // Health and leader are asked together, so either may get either answer.
+        String both =
+                "{\"initialized\":true,\"sealed\":false,\"standby\":false,\"ha_enabled\":false}";
+        answer(both);
+        answer(both);
 
         assertInstanceOf(
                 Greeting.Met.class, greet("http://vault.example:8200", "HTTP_PROXY", at("")));
