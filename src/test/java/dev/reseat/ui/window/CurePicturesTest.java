@@ -15,6 +15,7 @@ import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import java.util.List;
 import java.util.stream.Stream;
@@ -67,6 +68,11 @@ class CurePicturesTest {
                         "Why can’t it save?",
                         "1 mount can’t save",
                         "Step down very-long-bao-0.region.example.internal:8200…"),
+                picture(
+                        "cure-unsaved-obstacle",
+                        () -> unsaved(SampleCluster.reachable()),
+                        w -> w.model.detailsHistory().open(CORP),
+                        "The next active node can’t start legacy-nomad/"),
                 small(
                         "cure-long-names",
                         () ->
@@ -92,8 +98,19 @@ class CurePicturesTest {
                         "Reload auth/corp/ on bao-2…"));
     }
 
-    /// A mount responds, but only another active node can write for it.
     private static SampleWindow unsaved() {
+        ClusterSnapshot all = SampleCluster.reachable();
+        return unsaved(
+                all.withSecrets(
+                        all.secrets()
+                                .map(mounts ->
+                                        mounts.stream()
+                                                .filter(m -> !m.plugin().equals("nomad"))
+                                                .toList())));
+    }
+
+    /// A mount responds, but only another active node can write for it.
+    private static SampleWindow unsaved(ClusterSnapshot cluster) {
         ExternalMounts.Row row =
                 new ExternalMounts.Row(
                                 new NodeAddress("https://bao-0.eu.example.com:8200"),
@@ -102,7 +119,7 @@ class CurePicturesTest {
                                 SampleCluster.CORP_OLD)
                         .withCannotSave();
         return SampleWindow.staging(
-                SampleCluster.withLongNodeNames(SampleCluster.reachable())
+                SampleCluster.withLongNodeNames(cluster)
                         .withTraits(Example.BAO_2_4)
                         .withExternal(Example.known(new ExternalMounts(List.of(row), List.of()))));
     }
