@@ -141,7 +141,7 @@ record ManualSteps(Situation s) {
         return Optional.of(
                 new ManualStep(
                         Kind.FINISH_DISABLE,
-                        "Find out why the disable or move of %s hasn’t finished, and finish it. No reload cures that."
+                        "Find out why the disable or move of %s hasn’t finished, and finish it. No reload cures that. A disable deletes the mount’s data."
                                 .formatted(Plurals.some(mounts))));
     }
 

@@ -77,9 +77,11 @@ record AdvisedSteps(NextSteps steps, Set<MountPath> own, boolean movesOn, boolea
     /// @param first false if another mount has a more serious problem, so that no button is blue
     /// @param said the card's explanation, which needn't be repeated
     Card addTo(Card card, Panel panel, boolean first, String said) {
-        // The plan itself asks about unseen nodes.
+        // The plan itself asks about unseen nodes, and the card's explanation says how a disable
+        // ends.
         Stream<ManualStep> byHand =
                 steps.recommended().map(Offer::before).orElse(steps.beforeCheck()).stream()
+                        .filter(m -> m.kind() != ManualStep.Kind.FINISH_DISABLE)
                         .filter(m ->
                                 m.kind() != ManualStep.Kind.REACH_NODES
                                         || steps.offers().isEmpty());
