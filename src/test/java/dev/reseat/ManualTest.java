@@ -67,6 +67,7 @@ class ManualTest {
         List<String> lost = new ArrayList<>();
         List<Path> all = new ArrayList<>(pages());
         all.add(Path.of("README.md"));
+        all.add(Path.of(".github/CONTRIBUTING.md"));
         all.add(Path.of(".github/SECURITY.md"));
         for (Path page : all) {
             for (String link : found("]\\(([^)\\s]+)\\)", read(page))) {

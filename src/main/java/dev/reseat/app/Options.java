@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:Done, also if nothing is due.",
-            "1:Reseat couldn't start or connect, or got stuck.",
+            "1:Reseat couldn't start or connect, got stuck, or couldn't read or write a file.",
             "2:An option or a name is wrong. Nothing was reloaded.",
             "3:It needs attention: a reload failed or is unfinished, a node that serves gave no answer, a check prevented it, or status --check found something."
         },

@@ -4,7 +4,7 @@ package dev.reseat.session;
 public final class ExitCode {
     public static final int DONE = 0;
 
-    /// Reseat could not start or connect, or got stuck.
+    /// Reseat couldn't start or connect, got stuck, or couldn't read or write a file.
     public static final int STUCK = 1;
 
     /// The command line names something that doesn't exist.

@@ -81,7 +81,7 @@ class ReferenceTest {
 
     @Test
     void everyExitCodeIsExplainedAsInTheHelp() {
-        String codes = below("### Exit codes", page).replace("`", "");
+        String codes = below("## Exit codes", read("src/docs/automation.md")).replace("`", "");
         new CommandLine(new Options())
                 .getCommandSpec()
                 .usageMessage()

@@ -397,7 +397,9 @@ class CommandsTest {
 
     @Test
     void theManualNamesEveryCodeAndOnlyOptionsThatExist() throws IOException {
-        String page = Files.readString(Path.of("src/docs/automation.md"));
+        String page =
+                Files.readString(Path.of("src/docs/automation.md"))
+                        + Files.readString(Path.of("src/docs/json.md"));
         Stream.of(
                         CommandFailure.Code.values(),
                         Refusal.Code.values(),

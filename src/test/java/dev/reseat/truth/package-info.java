@@ -2,4 +2,5 @@
 ///
 /// The truth comes from the plugins and their processes, and shares no code with Reseat's own
 /// reading. Begin at [Proof], the command, and [Judgement], the rules.
+/// `README.md` has the seeds and the results.
 package dev.reseat.truth;

@@ -15,7 +15,7 @@ import javafx.scene.input.KeyCombination;
 
 /// Saves or copies a screenshot of the visible part of the board, and reports the result.
 final class PictureMenu {
-    /// In UTC, as in reports.
+    /// In UTC, as in the name of a report's file.
     private static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("'reseat-board-'yyyy-MM-dd-HHmm'.png'")
                     .withZone(ZoneOffset.UTC);

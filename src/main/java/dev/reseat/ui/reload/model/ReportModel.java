@@ -21,7 +21,7 @@ public final class ReportModel {
         this.services = services;
     }
 
-    /// Suggests a file name, such as `reseat-2026-11-24-verified.md`. The date is the run's start in UTC, as in the report.
+    /// Suggests a file name, such as `reseat-2026-11-24-verified.md`. The date is the run's start in UTC.
     public static String name(RunView shown, ReportFormat format) {
         Journal.Stored stored = stored(shown);
         var begun = shown.since() == null ? stored.plan().origin().madeAt() : shown.since();
