@@ -162,7 +162,8 @@ class BrokenConnectionTest {
                         cutBefore.complete(over.getCount() > 0);
                     }
                 })) {
-            ReloadSender line = Reloads.line(endless.address(), limits(20_000, 300));
+            // A pause this long within the first 8 MiB would rightly count as silence.
+            ReloadSender line = Reloads.line(endless.address(), limits(20_000, 3_000));
 
             Answer answer = line.send(endless.address(), Reloads.mounts(), () -> false);
 
