@@ -214,14 +214,16 @@ class StoredByReleasesTest {
         return SavedConnections.open(written(commit).connectionsFile(), threads, List.of()).all();
     }
 
-    @Test
-    void connectionsOfRealServersKeepTheirClusterIds() {
+    @ParameterizedTest
+    @CsvSource({
+        "6648a36d, 127.0.86.11, 4beb4476-7763-0664-b5d9-05249ed92204 2c645d72-dfd9-4f86-a56a-3be2f94478a2",
+        "fb8749e4, 127.0.87.20, e3515db3-3901-82f3-dbf2-538274813181 461747ee-136a-a62c-e731-71371d3d91d7 15da08fa-9c2e-8542-2a09-1da8366d2d0c"
+    })
+    void connectionsOfRealServersKeepTheirClusterIds(String commit, String last, String ids) {
         assertEquals(
-                List.of(
-                        new ClusterIdentity("4beb4476-7763-0664-b5d9-05249ed92204", ""),
-                        new ClusterIdentity("2c645d72-dfd9-4f86-a56a-3be2f94478a2", "")),
-                connections("6648a36d").stream().map(SavedConnection::cluster).toList());
-        assertEquals(Optional.of("127.0.86.11"), looks().read("last connection"));
+                Stream.of(ids.split(" ", -1)).map(id -> new ClusterIdentity(id, "")).toList(),
+                connections(commit).stream().map(SavedConnection::cluster).toList());
+        assertEquals(Optional.of(last), looks().read("last connection"));
     }
 
     @Test
@@ -378,10 +380,16 @@ class StoredByReleasesTest {
 
     /// The runs of `22f7d8b2` have read logs: one that verifies a restart, one that explains a failure in Kubernetes. Those of
     /// `edd6dc3c` met real servers: rehearsals, good moves, failures with a second run, and a standby that lagged. Those of
-    /// `6648a36d` add global reloads that fail on a standby, a load balancer, and a mock of Vault Enterprise. Each release has itself
-    /// ended all killed runs but the last.
+    /// `6648a36d` add global reloads that fail on a standby, a load balancer, and a mock of Vault Enterprise. Those of
+    /// `fb8749e4` go node by node, count the mock's reports, name shared processes, and have a standby that crashes. Each release has
+    /// itself ended all killed runs but the last.
     @ParameterizedTest
-    @CsvSource({"22f7d8b2, 7, " + KILLED, "edd6dc3c, 14, a409ead7", "6648a36d, 15, 761a1250"})
+    @CsvSource({
+        "22f7d8b2, 7, " + KILLED,
+        "edd6dc3c, 14, a409ead7",
+        "6648a36d, 15, 761a1250",
+        "fb8749e4, 21, 17085d24"
+    })
     void runsReadAsTheyDid(String commit, int count, String killed) throws IOException {
         CommandUser user = new CommandUser(written(commit).state());
         assertKept(
@@ -421,12 +429,18 @@ class StoredByReleasesTest {
     /// initialize twice and still responds, while a second run has cured `zones/`. Both clusters have all these paths, and a `node-1`.
     ///
     /// `6648a36d`: On OpenBao, each standby has a mount that is down. On Vault, two mounts and a neighbor couldn't initialize.
+    ///
+    /// `fb8749e4`: On OpenBao, `crm/` is down on a standby, only that node's log tells of `payroll/`, and `news/` has crashed the other
+    /// standby. On Vault, a mount and its neighbor couldn't initialize twice. On the mock, a report has an error and names no node.
     @ParameterizedTest
     @CsvSource({
         "edd6dc3c, openbao, 6",
         "edd6dc3c, vault, 1",
         "6648a36d, openbao, 3",
-        "6648a36d, vault, 3"
+        "6648a36d, vault, 3",
+        "fb8749e4, openbao, 3",
+        "fb8749e4, vault, 2",
+        "fb8749e4, enterprise, 1"
     })
     void failuresThatStoodStillStand(String commit, String server, int count) throws IOException {
         JsonNode status = status(commit, server);
@@ -439,7 +453,15 @@ class StoredByReleasesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"edd6dc3c, openbao", "edd6dc3c, vault", "6648a36d, openbao", "6648a36d, vault"})
+    @CsvSource({
+        "edd6dc3c, openbao",
+        "edd6dc3c, vault",
+        "6648a36d, openbao",
+        "6648a36d, vault",
+        "fb8749e4, openbao",
+        "fb8749e4, vault",
+        "fb8749e4, enterprise"
+    })
     void failuresThatStoodAreNotesAfterALateUpgrade(String commit, String server)
             throws IOException {
         JsonNode status = status(commit, server);
@@ -448,6 +470,21 @@ class StoredByReleasesTest {
 
         assertEquals(List.of(), now.standing());
         assertEquals(Set.copyOf(StoodFailure.listedIn(status)), StoodFailure.of(now.old(), commit));
+    }
+
+    /// The active node had answered, and the standby still reloaded.
+    @Test
+    void aRunKilledBetweenNodesLeavesOnlyTheStandbyUnanswered() throws IOException {
+        JsonNode status = status("fb8749e4", "openbao");
+        new CommandUser(folder).json("history").ends(0);
+
+        List<FailedReload> unanswered = failures(status, Duration.ZERO).unanswered();
+
+        assertEquals(
+                List.of("zones/ on node-2"),
+                unanswered.stream()
+                        .map(f -> f.mount().path().value() + " on " + f.node().name())
+                        .toList());
     }
 
     private JsonNode status(String commit, String server) {
@@ -503,8 +540,13 @@ class StoredByReleasesTest {
                 TraitsTable.of(
                         Product.valueOf(origin.at("/traits/product").asString()),
                         ServerVersion.of(origin.at("/traits/version/text").asString()));
+        // Only raft knows a stopped node, so it has no address.
         List<Node> nodes =
-                status.path("nodes").valueStream().map(StoredByReleasesTest::node).toList();
+                status.path("nodes")
+                        .valueStream()
+                        .filter(n -> !n.path("address").asString().isEmpty())
+                        .map(StoredByReleasesTest::node)
+                        .toList();
         ClusterSnapshot seen =
                 new SeenClusters(folder.resolve("seen"), Runnable::run)
                         .before(
@@ -539,6 +581,7 @@ class StoredByReleasesTest {
     private static Node node(JsonNode listed) {
         String name = listed.path("name").asString();
         NodeAddress address = new NodeAddress(listed.path("address").asString());
+        URI api = URI.create(address.value());
         return new Node(
                 name,
                 address,
@@ -548,7 +591,7 @@ class StoredByReleasesTest {
                 listed.path("version").asString(),
                 null,
                 null,
-                URI.create(address.value()).getHost() + ":8201");
+                api.getHost() + ":" + (api.getPort() + 1));
     }
 
     /// It was killed while a slow node still reloaded the first of two mounts. Its lock file is still there.
