@@ -30,6 +30,7 @@ import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.EventText;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.Verdicts;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.Probe;
@@ -355,6 +356,25 @@ class EnterpriseReportsTest {
         assertEquals(
                 "Sent to the cluster. 2 of 3 nodes have reported. 1 report is missing.",
                 verdict(run).sentence());
+    }
+
+    @Test
+    void aRunThatIsKilledWhileItWaitsForReportsWaitsNoLonger() throws Exception {
+        ReloadPlan plan = run(rig.plan("billing/"), FIRST, SECOND).plan();
+        List<ReloadEvent> untilKilled =
+                rig.journal.read(plan.id()).orElseThrow().events().stream()
+                        .takeWhile(e -> !endsWait(e))
+                        .toList();
+
+        assertEquals(
+                "2 of 3 nodes have reported. 1 report is missing.",
+                Verdicts.of(ReloadRun.of(plan, untilKilled)).sentence());
+    }
+
+    private static boolean endsWait(ReloadEvent event) {
+        return event instanceof ReloadEvent.Reported(_, _, _, ReloadEvent.Poll poll)
+                && poll != null
+                && poll.waitSeconds() == 0;
     }
 
     @Test

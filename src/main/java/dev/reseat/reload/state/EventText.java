@@ -108,7 +108,7 @@ public final class EventText {
                     + " reported, "
                     + Plurals.of(e.status().errors(), "error");
         }
-        return StepReports.first(plan, poll).after(e.status(), poll).summary();
+        return StepReports.first(plan, poll).after(e.status(), poll).reading();
     }
 
     private static String logged(ReloadEvent.Logged e, ReloadPlan plan) {

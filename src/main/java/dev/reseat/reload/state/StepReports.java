@@ -117,22 +117,27 @@ public record StepReports(
                 : "Waiting " + time + " for more";
     }
 
-    /// Adds the errors and what is missing to the progress, without a final period.
+    /// Describes a reading as it happens: with what is still awaited, or else with what is missing. Has no final period.
+    String reading() {
+        return awaited() ? received() + ". " + waiting() : summary();
+    }
+
+    /// Adds the errors and what is missing to the progress, without a final period. It names no wait, because a killed run ends in one.
     public String summary() {
-        String text = progress() + (failed() ? ", " + status.errors() + " with an error" : "");
-        if (!poll.unread().isEmpty()) {
-            text += (count() == 0 ? ": " : ". The last reading failed: ") + poll.unread();
-        }
-        if (awaited()) {
-            return text + ". " + waiting();
-        }
         int missing = expected - count();
         return missing <= 0
-                ? text
-                : text
+                ? received()
+                : received()
                         + ". "
                         + Plurals.of(missing, "report")
                         + (missing == 1 ? " is" : " are")
                         + " missing";
+    }
+
+    private String received() {
+        String text = progress() + (failed() ? ", " + status.errors() + " with an error" : "");
+        return poll.unread().isEmpty()
+                ? text
+                : text + (count() == 0 ? ": " : ". The last reading failed: ") + poll.unread();
     }
 }
