@@ -154,7 +154,8 @@ final class FailureRig implements AutoCloseable {
                                 new Part.Known<>(
                                         new Databases(connections, List.of(), false), clock.now()))
                         .withNodes(Example.known(nodes))
-                        .withExternal(Example.known(new ExternalMounts(all, List.of())));
+                        .withExternal(
+                                new Part.Known<>(new ExternalMounts(all, List.of()), clock.now()));
         return shown.apply(whole);
     }
 

@@ -232,6 +232,12 @@ sealed interface Objection {
 
     /// The last retry of a reported failure got too few reports. Another one would end alike.
     record TooFewReports(FailedReload failure, Namespace here) implements Objection {
+        /// The retry may have worked, so a missing report is no reason to go back.
+        @Override
+        public Holds holds() {
+            return Holds.EVERYTHING;
+        }
+
         @Override
         public List<ManualStep> cure() {
             return List.of(
