@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Proposes steps by the state of a mount, whoever has caused it. Each rule is in the list of [Adviser].
 public final class StateRules {
@@ -133,7 +134,17 @@ public final class StateRules {
 
     /// Leads a mount to another version if its own works nowhere, or has left the catalog.
     static List<FollowUp> versionLost(Situation s) {
-        return revive(s, a -> a.next() instanceof NextStart.NoRow || worksNowhere(a));
+        return revive(
+                s,
+                searched(s, a -> a.next() instanceof NextStart.NoRow || worksNowhere(a))
+                        .filter(a -> !deservesReload(a, s)));
+    }
+
+    /// A build that has run well and has failed no reload isn't to blame yet. A new active node may only lack its file.
+    private static boolean deservesReload(Assessed mount, Situation s) {
+        return !mount.failed()
+                && mount.next() instanceof NextStart.Row next
+                && s.past().ranWell(mount.mount().path()).contains(next.plugin().build());
     }
 
     /// A mount that is set to another version than it shows may not have tried that yet.
@@ -147,21 +158,20 @@ public final class StateRules {
 
     /// Leads a mount that is down on any node to another version.
     static List<FollowUp> back(Situation s) {
-        return revive(s, Assessed::down);
+        return revive(s, searched(s, Assessed::down));
+    }
+
+    private static Stream<Assessed> searched(Situation s, Predicate<Assessed> which) {
+        return s.mounts().stream().filter(which).filter(a -> !a.tainted()).limit(SEARCHED);
     }
 
     /// A series has its own way back.
-    private static List<FollowUp> revive(Situation s, Predicate<Assessed> which) {
+    private static List<FollowUp> revive(Situation s, Stream<Assessed> mounts) {
         if (s.hasSeries()) {
             return List.of();
         }
         Map<String, List<MountPath>> byVersion = new LinkedHashMap<>();
-        for (Assessed mount :
-                s.mounts().stream()
-                        .filter(which)
-                        .filter(a -> !a.tainted())
-                        .limit(SEARCHED)
-                        .toList()) {
+        for (Assessed mount : mounts.toList()) {
             otherVersion(mount, s)
                     .ifPresent(v ->
                             byVersion

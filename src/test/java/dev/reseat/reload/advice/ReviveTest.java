@@ -4,6 +4,7 @@ import static dev.reseat.fakes.Example.BAO_2_7;
 import static dev.reseat.fakes.Plans.NEW;
 import static dev.reseat.fakes.Plans.OLD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
@@ -12,6 +13,7 @@ import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.SimulatedRun;
+import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.plugins.Mount;
@@ -55,6 +57,20 @@ class ReviveTest {
         assertEquals(Optional.empty(), version(down, List.of(NEW)), "it starts that anyway");
         assertEquals(
                 Optional.empty(), version(cluster("", List.of(OLD_ROW, NEW_ROW)), List.of(OLD)));
+    }
+
+    /// After a failover, the new active node may only lack the file.
+    @Test
+    void aBuildThatHasRunWellGetsAReloadBeforeAnOlderOneIsRecommended() {
+        Assessment down = cluster("backend is nil", List.of(OLD_ROW, NEW_ROW));
+
+        assertEquals(NextStep.Kind.HEAL, recommended(down, NEW, OLD));
+        assertEquals(NextStep.Kind.GO_BACK, recommended(down, OLD), "it has never run");
+    }
+
+    private static NextStep.Kind recommended(Assessment now, PluginBuild... ranWell) {
+        Recommendation best = Plans.advice(now, List.of(DOCS), ranWell).steps().best();
+        return assertInstanceOf(Recommendation.Plan.class, best).step().kind();
     }
 
     @Test
