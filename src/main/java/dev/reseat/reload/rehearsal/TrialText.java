@@ -180,13 +180,16 @@ public final class TrialText {
                         : traits.afterFailure() == AfterFailure.STAYS_DEAD
                                 ? ", so a reload would take its mounts down there. "
                                 : ". ";
-        fails.forEach((why, at) ->
-                checks.add(
-                        check(
-                                Check.Level.WARNING,
-                                Check.Code.FAILS_ON_NODE,
-                                build + " doesn’t start on " + names(at) + harm + why,
-                                at)));
+        fails.forEach((why, at) -> {
+            String text =
+                    build
+                            + " doesn’t start on "
+                            + names(at)
+                            + harm
+                            + crash(change, at, traits)
+                            + why;
+            checks.add(check(Check.Level.WARNING, Check.Code.FAILS_ON_NODE, text, at));
+        });
         unknown.forEach((why, at) ->
                 checks.add(
                         check(
@@ -206,6 +209,17 @@ public final class TrialText {
                             starts));
         }
         return checks;
+    }
+
+    /// Names the standbys that such a mount can crash. Empty if there is none.
+    private static String crash(PluginChange change, List<Trial> failed, ServerTraits traits) {
+        List<Trial> standbys =
+                failed.stream().filter(t -> t.node().role() != NodeRole.ACTIVE).toList();
+        return traits.standbysCanCrash()
+                        && change.type() != PluginType.DATABASE
+                        && !standbys.isEmpty()
+                ? "A write to them can then crash %s. ".formatted(names(standbys))
+                : "";
     }
 
     private static Check check(Check.Level level, Check.Code code, String text, List<Trial> at) {

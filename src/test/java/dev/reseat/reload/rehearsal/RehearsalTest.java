@@ -122,6 +122,23 @@ class RehearsalTest {
                 blind.checks()::toString);
     }
 
+    @Test
+    void aStandbyThatLacksTheProgramIsSaidToCrashAtAWrite() {
+        assertTrue(lacking(plan, 2).contains("A write to them can then crash bao-2."));
+        assertFalse(lacking(plan, 0).contains("crash"), "the active node");
+        ReloadPlan vault = Plans.changing(Example.VAULT_1_20, ReloadScope.LOCAL, Pace.CAREFUL, 2);
+        assertFalse(lacking(vault, 0).contains("crash"));
+    }
+
+    private static String lacking(ReloadPlan plan, int node) {
+        RehearsalResult.Trial trial =
+                new RehearsalResult.Trial(
+                        PluginChange.of(plan).getFirst(),
+                        plan.nodes().get(node),
+                        new Missing("lstat /plugins/docs: no such file"));
+        return TrialText.evidence(plan, List.of(trial)).checks().getFirst().text();
+    }
+
     /// A server whose standbys run no plugins.
     private ScriptedCluster alone(ReloadPlan older) {
         return new ScriptedCluster(older, clock)
