@@ -9,6 +9,8 @@ import dev.reseat.text.Plurals;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.MountState;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -16,6 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The mounts of a run that are set to a version which they don't run, and those that somebody else has set meanwhile. The next
@@ -63,6 +67,32 @@ public record PendingVersions(List<Entry> entries, boolean begun) {
             }
         }
         return new PendingVersions(entries, begun && run.plan().walksAllNodes());
+    }
+
+    /// Leaves out the mounts that run their planned build on every node by now, for example after a restart. A later check doesn't
+    /// renew what a failed cell has read, so only the cluster tells that.
+    public static PendingVersions of(ReloadRun run, Assessment now) {
+        PendingVersions recorded = of(run);
+        if (run.checkedAgain().filter(ReloadEvent.CheckedAgain::allWell).isEmpty()
+                || !now.snapshot().namespace().equals(run.plan().origin().namespace())) {
+            return recorded;
+        }
+        Set<MountPath> arrived =
+                run.plan().mounts().stream()
+                        .filter(m -> now.mount(m.path()).filter(a -> hasArrived(m, a)).isPresent())
+                        .map(PlannedMount::path)
+                        .collect(Collectors.toSet());
+        return new PendingVersions(
+                recorded.entries.stream().filter(e -> !arrived.contains(e.mount())).toList(),
+                recorded.begun);
+    }
+
+    private static boolean hasArrived(PlannedMount planned, Assessment.Assessed now) {
+        boolean agrees =
+                now.state() instanceof MountState.InOrder
+                        || (now.state() instanceof MountState.LastReloadFailed f && f.remembered());
+        return agrees
+                && planned.expected().filter(to -> to.equals(now.mount().running())).isPresent();
     }
 
     /// A node that has become active runs the version without a reload.

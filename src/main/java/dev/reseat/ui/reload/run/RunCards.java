@@ -73,8 +73,7 @@ final class RunCards {
                         ? ConnectionResults.of(run)
                         : new ConnectionResults(List.of(), List.of());
         this.quotes = new RunQuotes(now.view(), trouble, connections);
-        this.leftovers =
-                now.view().over() && now.known() ? PendingVersions.of(run).sentences() : "";
+        this.leftovers = now.view().over() && now.known() ? leftovers(now) : "";
         this.limit = UnseenRestart.sentence(run);
         String answer = answer();
         boolean free = plan.mounts().isEmpty();
@@ -85,6 +84,13 @@ final class RunCards {
         // the list of mounts names what is down
         String whole = title.equals(answer) || !damage.none() ? "" : answer + ".";
         this.notes = Stream.concat(Stream.of(whole), notes()).filter(n -> !n.isEmpty()).toList();
+    }
+
+    private static String leftovers(RunSituation now) {
+        return now.cluster()
+                .map(read -> PendingVersions.of(now.run(), read))
+                .orElseGet(() -> PendingVersions.of(now.run()))
+                .sentences();
     }
 
     private int letters(String text) {

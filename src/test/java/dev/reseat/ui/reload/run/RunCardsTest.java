@@ -27,6 +27,7 @@ import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.state.Progress;
+import dev.reseat.ui.changes.ChangedSample;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.kit.card.TextLine;
@@ -223,6 +224,25 @@ public class RunCardsTest {
                 rows());
         assertEquals(Tone.DANGER, cards.getFirst().tone());
         assertEquals(List.of("Reload 4 mounts on bao-3…"), blue(cards));
+    }
+
+    @Test
+    void aMountThatRunsItsVersionSinceARestartIsNoLongerSaidToBeOnlySet() {
+        String warning = "Warning: auth/corp/ is set to v0.9.2 but doesn’t run it";
+        begin(Plans.ofAuths(Pace.CAREFUL, "corp")).sent(0).done(0);
+        IntStream.of(0, 1, 2, 4).forEach(n -> runs.seen(0, n, SampleCluster.CORP_NEW));
+        runs.seen(0, 3, SampleCluster.CORP_OLD).givenUp(0, 3, "no result after 15 s").closed();
+        runs.checkedAgain();
+        Assessment restarted =
+                Assessment.of(
+                        ChangedSample.withAuths(
+                                ChangedSample.each(
+                                        "auth/corp/",
+                                        m -> ChangedSample.running(m, SampleCluster.CORP_NEW))));
+
+        assertTrue(text(cards()).contains(warning), text(cards()));
+        String since = text(cards(situation(view(), false, true, true, restarted)));
+        assertFalse(since.contains(warning), since);
     }
 
     /// A reading of another namespace. It tells what ran, not what the mount is set to.
