@@ -575,7 +575,7 @@ final class VerdictSentences {
                     run.steps().stream().noneMatch(StepState::unanswered)
                             && (stop.code() == Stop.Code.CONNECTION_DOWN
                                     || !damage.none()
-                                    || someBad()
+                                    || touched.stream().anyMatch(this::bad)
                                     || !run.reports().errors().isEmpty()
                                     || !refusals().isEmpty());
             case CRASH -> stop.code() == Stop.Code.PROGRAM_CLOSED && cutOff();
@@ -597,11 +597,6 @@ final class VerdictSentences {
         return plan.steps().stream()
                 .filter(s -> run.steps().get(s.number()).unanswered())
                 .findFirst();
-    }
-
-    private boolean someBad() {
-        long bad = touched.stream().filter(this::bad).count();
-        return bad > 0 && bad < touched.size();
     }
 
     /// Names the mounts that are down, unless the sentence names the only one.

@@ -13,6 +13,7 @@ import static dev.reseat.fakes.RecordedCalls.SERVES;
 import static dev.reseat.reload.Endings.global;
 import static dev.reseat.reload.Endings.local;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
@@ -183,6 +184,21 @@ class VerdictSentencesTest {
                 Verdicts.of(lost.read(1, 0, NEW).probed(1, 0, DOWN).run())
                         .sentence()
                         .endsWith("Checked since: 0 verified, 1 failed, 0 unknown."));
+    }
+
+    @Test
+    void theStopAfterAFailedCanaryDoesNotRepeatTheVerdict() {
+        Answer failed = new Answer.Failed(500, "no license", List.of());
+        Verdict verdict =
+                Verdicts.of(
+                        local(3).read(OLD)
+                                .step(0, failed)
+                                .serving(OLD)
+                                .stopped(ReloadEvent.Cause.BAD_SIGN, "Stopped early: it failed.")
+                                .run());
+
+        assertTrue(verdict.sentence().startsWith("The reload failed"), verdict.sentence());
+        assertFalse(verdict.beside().contains("Stopped early"), verdict.beside());
     }
 
     @Test
