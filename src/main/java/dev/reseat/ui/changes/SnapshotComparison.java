@@ -17,6 +17,7 @@ import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.snapshot.Raft;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -199,7 +200,11 @@ final class SnapshotComparison {
 
     private void node(Node was, Node is) {
         Subject subject = Subject.of(is);
-        add(subject, Aspect.ROLE, was.role().label(), is.role().label());
+        // One missed answer makes a role unknown until the next list of nodes. That is no change of
+        // the cluster.
+        if (was.role() != NodeRole.UNKNOWN && is.role() != NodeRole.UNKNOWN) {
+            add(subject, Aspect.ROLE, was.role().label(), is.role().label());
+        }
         String seen = NodeBadge.of(is).word();
         if (!add(subject, Aspect.SEEN, NodeBadge.of(was).word(), seen)) {
             add(subject, Aspect.SEAL, was.seal().label(), is.seal().label());

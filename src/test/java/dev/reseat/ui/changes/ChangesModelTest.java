@@ -196,6 +196,17 @@ class ChangesModelTest {
     }
 
     @Test
+    void aRoleThatWasUnknownMeanwhileHasNotChanged() {
+        List<Node> nodes = new ArrayList<>(SampleNodes.all());
+        nodes.set(2, node(nodes.get(2), NodeRole.UNKNOWN, SealStatus.UNSEALED));
+        show(
+                SampleCluster.full(),
+                SampleCluster.full().withNodes(new Part.Known<>(nodes, SampleCluster.READ)),
+                SampleCluster.full());
+        assertEquals(List.of(), lines());
+    }
+
+    @Test
     void whatMayNoLongerBeReadHasNotChanged() {
         show(SampleCluster.full(), SampleCluster.denied(), SampleCluster.full());
         assertEquals(List.of(), lines());
