@@ -10,6 +10,7 @@ import dev.reseat.reload.state.EventText;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.session.StartResult;
+import dev.reseat.text.OneLine;
 import dev.reseat.vault.answer.Answer;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,8 +120,10 @@ final class RunProgress {
                                 e.status().errors() > 0 ? Tone.BAD : Tone.PLAIN,
                                 "  " + late + EventText.of(e, run)));
             }
-            case ReloadEvent.Answered _, ReloadEvent.Stopped _, ReloadEvent.TakenOver _ ->
-                    Optional.of(new StyledText(Tone.WARNING, "  " + EventText.of(event, run)));
+            case ReloadEvent.Answered _, ReloadEvent.Stopped _, ReloadEvent.TakenOver _ -> {
+                String text = OneLine.ofError(EventText.of(event, run));
+                yield Optional.of(new StyledText(Tone.WARNING, "  " + text));
+            }
             default -> Optional.empty();
         };
     }

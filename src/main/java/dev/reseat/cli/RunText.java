@@ -96,7 +96,8 @@ final class RunText {
         messages(run).entrySet().stream()
                 .limit(QUOTED)
                 .forEach(message -> {
-                    out.say("  " + Plurals.some(message.getValue()) + ": " + message.getKey());
+                    String error = OneLine.ofError(message.getKey());
+                    out.say("  " + Plurals.some(message.getValue()) + ": " + error);
                     advice(run, catalog, message.getKey())
                             .ifPresent(advice -> out.say("    " + advice));
                 });

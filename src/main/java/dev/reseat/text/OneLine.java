@@ -7,9 +7,17 @@ import java.util.regex.Pattern;
 public final class OneLine {
     private static final Pattern SPACE = Pattern.compile("[\\s\\u0085\\u2028\\u2029]+");
 
+    private static final Pattern TWICE =
+            Pattern.compile("\\b2 errors occurred: \\* (.+?) \\* \\1(?=$| \\* )");
+
     private OneLine() {}
 
     public static String of(String text) {
         return SPACE.matcher(text).replaceAll(" ").strip();
+    }
+
+    /// Also says an error once that the server lists twice, once for each plugin protocol that it has tried.
+    public static String ofError(String text) {
+        return TWICE.matcher(of(text)).replaceAll("$1");
     }
 }
