@@ -3,7 +3,9 @@ package dev.reseat.session;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.advice.Ledger;
+import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.advice.WayBack;
 import dev.reseat.reload.adviser.Adviser;
 import dev.reseat.reload.adviser.MountAdvice;
 import dev.reseat.reload.adviser.PastRuns;
@@ -133,11 +135,24 @@ final class ClusterAdvice implements PastRuns {
             return;
         }
         List<Assessed> mounts = Adviser.needingAttention(now, paths);
-        if (series.explains(mounts, now)
-                && mayFollow.test(series.last().plan())
-                && add(advise(mounts, Optional.of(series)))) {
+        if (!series.explains(mounts, now) || !mayFollow.test(series.last().plan())) {
+            return;
+        }
+        MountAdvice advice = advise(mounts, Optional.of(series));
+        boolean endsHere = advice.steps().recommended().isEmpty();
+        if (!(endsHere && onlyStateLeadsBack(series, mounts)) && add(advice)) {
             left.keySet().removeAll(paths);
         }
+    }
+
+    /// Reloads that have moved nothing have no way back of their own, but the mounts may have run another version earlier.
+    private boolean onlyStateLeadsBack(RunSeries series, List<Assessed> mounts) {
+        return WayBack.moved(series).isEmpty()
+                && advise(mounts, Optional.empty())
+                        .steps()
+                        .recommended()
+                        .filter(step -> step.kind() == NextStep.Kind.GO_BACK)
+                        .isPresent();
     }
 
     /// Mounts that share a process may only be able to move together, so those that are alike are the second attempt.

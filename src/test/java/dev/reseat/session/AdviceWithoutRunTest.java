@@ -180,6 +180,23 @@ class AdviceWithoutRunTest {
                 status().stream().map(a -> a.mounts().toString()).toList());
     }
 
+    @Test
+    void aMountThatWentDownAfterItsMoveGoesBackOnceTwoReloadsHaveFailed() throws JournalException {
+        rig.succeeds(rig.plan(BILLING), Plans.NEW);
+        rig.runs(BILLING, Plans.NEW);
+        rig.rows(row -> row.withDown("backend is nil"));
+        rig.pass(Duration.ofDays(2));
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertEquals(Optional.of(Kind.HEAL), recommended(status().getFirst()));
+            rig.record(
+                    rig.plan(BILLING),
+                    r -> r.sent(0).answered(0, FailureRig.failed(BILLING)).down(0, 0).closed());
+        }
+
+        assertEquals(Optional.of(Kind.GO_BACK), recommended(status().getFirst()));
+    }
+
     private static Node stopped(Node node) {
         return Node.listed(node.name(), node.asked(), NodeRole.STANDBY, "", null, "")
                 .failed(Example.refused());
