@@ -158,9 +158,11 @@ final class RegisterCommand extends Subcommand {
         check(found, steps, out);
         Optional<DeclaredVersion> declaration = rules.declaration(form);
         if (declaration.isPresent()) {
+            form.inheritance().lines().forEach(out::say);
             rules.followers(form).ifPresent(out::note);
             return declare(declaration.get(), found, steps, out);
         }
+        form.takenOver().lines().forEach(out::say);
         if (call.practice().isEmpty()) {
             print(steps, out);
         }
@@ -274,7 +276,6 @@ final class RegisterCommand extends Subcommand {
                     .put("warns", check.warns())
                     .put("text", check.text());
         }
-        form.inheritance().lines().forEach(out::say);
     }
 
     private void save(Program found, NewVersion rules, VersionForm form, Output out)

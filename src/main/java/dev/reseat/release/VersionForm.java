@@ -54,16 +54,18 @@ public record VersionForm(
 
     /// Says what is taken over from the version in use, and what can't be. Empty if there is no such version.
     public String inheritance() {
-        return inherited
-                .map(old ->
-                        new InheritedSettings(
-                                        old.from(),
-                                        old.arguments(),
-                                        old.image(),
-                                        entry().runtime(),
-                                        old.unread())
-                                .sentences())
-                .orElse("");
+        return taken().map(InheritedSettings::sentences).orElse("");
+    }
+
+    /// Says only what is taken over, for a place where the plan's checks follow.
+    public String takenOver() {
+        return taken().map(InheritedSettings::takenOver).orElse("");
+    }
+
+    private Optional<InheritedSettings> taken() {
+        return inherited.map(old ->
+                new InheritedSettings(
+                        old.from(), old.arguments(), old.image(), entry().runtime(), old.unread()));
     }
 
     /// Returns why this can't get into the catalog in that way, as a sentence. Empty if it can.

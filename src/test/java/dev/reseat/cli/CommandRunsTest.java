@@ -86,6 +86,21 @@ class CommandRunsTest {
     }
 
     @Test
+    void aRegistrationSaysOnceThatVariablesAreNotTakenOver() {
+        CommandUser user = at(SimulatedServer.OPENBAO_2_7_2, BadDay.ALL_WELL);
+        Path program = Shipped.file("corp-sso_v1.1.0", Shipped.elf(Shipped.AMD64, "")).in(folder);
+
+        Result planned =
+                user.run(
+                        List.of("register", program.toString(), "--name", "corp-sso", "--dry-run"));
+
+        assertEquals(
+                1,
+                planned.out().lines().filter(line -> line.contains("aren’t taken over")).count(),
+                planned::out);
+    }
+
+    @Test
     void aFailureIsRepairedAndFinishedByThePrintedCommands() {
         CommandUser user = at(SimulatedServer.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING);
         Result failed =

@@ -110,6 +110,11 @@ public record InheritedSettings(
 
     /// Says what is taken over, and what can't be.
     public String sentences() {
+        return unread.isEmpty() ? (takenOver() + " " + variables(from)).strip() : takenOver();
+    }
+
+    /// Says what is taken over, or that this is unknown. Empty if nothing is.
+    public String takenOver() {
         if (!unread.isEmpty()) {
             return "Reseat couldn’t read %s: %s. If it has arguments or environment variables, enter them again."
                     .formatted(from.fullName(), unread);
@@ -121,12 +126,9 @@ public record InheritedSettings(
         if (!runtime.isEmpty()) {
             taken.add("the runtime " + runtime);
         }
-        String over =
-                taken.isEmpty()
-                        ? ""
-                        : "Taken over from %s: %s. "
-                                .formatted(from.fullName(), String.join(" and ", taken));
-        return over + variables(from);
+        return taken.isEmpty()
+                ? ""
+                : "Taken over from %s: %s.".formatted(from.fullName(), String.join(" and ", taken));
     }
 
     static String variables(Plugin from) {
