@@ -10,7 +10,8 @@ import java.util.Objects;
 public record ChangeText(String lead, String build) {
     private static final String TO = " → ";
 
-    /// Says `v0.9.1 → v0.9.2`, `starts v0.9.2` or `restarts v0.9.2`.
+    /// Says `v0.9.1 → v0.9.2`, `starts v0.9.2` or `restarts with v0.9.2`. The last says nothing about the past, because only the
+    /// first node is known to run that build.
     public static ChangeText of(PlannedMount mount) {
         PluginBuild runs = mount.before();
         return switch (mount.expectation()) {
@@ -22,9 +23,10 @@ public record ChangeText(String lead, String build) {
                         before + TO,
                         to.label().equals(before) ? "new binary " + to.shortSha() : to.label());
             }
-            case ExpectedBuild.SameBinary(var same) ->
-                    new ChangeText("restarts " + same.label(), "");
-            case ExpectedBuild.Builtin _ -> new ChangeText("restarts", "");
+            case ExpectedBuild.SameBinary(var same) when !same.version().isEmpty() ->
+                    new ChangeText("restarts with " + same.label(), "");
+            case ExpectedBuild.SameBinary _, ExpectedBuild.Builtin _ ->
+                    new ChangeText("restarts", "");
             case ExpectedBuild.Unknown u ->
                     new ChangeText(mount.ran().map(b -> b.label() + TO).orElse("") + u.label(), "");
         };

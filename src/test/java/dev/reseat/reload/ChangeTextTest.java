@@ -10,13 +10,17 @@ class ChangeTextTest {
     private static final PluginBuild NEW = new PluginBuild("v2.0.0", "b".repeat(64));
 
     private static String from(String version, String sha256) {
+        return text(new PluginBuild(version, sha256), new ExpectedBuild.Changes(NEW));
+    }
+
+    private static String text(PluginBuild before, ExpectedBuild expected) {
         return ChangeText.of(
                         new PlannedMount(
                                 MountPath.secret("billing"),
                                 "ledger",
-                                new PluginBuild(version, sha256),
+                                before,
                                 "v2.0.0",
-                                new ExpectedBuild.Changes(NEW),
+                                expected,
                                 "",
                                 "",
                                 false,
@@ -35,5 +39,13 @@ class ChangeTextTest {
     void afterAFailedReloadNoNewBinaryIsPromised() {
         assertEquals("starts v2.0.0", from("v2.0.0", ""));
         assertEquals("starts v2.0.0", from("", ""));
+    }
+
+    @Test
+    void aRestartNamesOnlyTheBuildThatItStarts() {
+        PluginBuild unversioned = new PluginBuild("", "a".repeat(64));
+
+        assertEquals("restarts with v2.0.0", text(NEW, new ExpectedBuild.SameBinary(NEW)));
+        assertEquals("restarts", text(unversioned, new ExpectedBuild.SameBinary(unversioned)));
     }
 }
