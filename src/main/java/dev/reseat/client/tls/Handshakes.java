@@ -1,14 +1,16 @@
 package dev.reseat.client.tls;
 
 import dev.reseat.vault.address.NodeAddress;
+import java.io.IOException;
 import java.net.Socket;
 import java.security.cert.X509Certificate;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
-import javax.net.ssl.SSLSession;
-import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
 import okhttp3.HttpUrl;
 
 /// Records each server's certificates and requests in its last handshake. OkHttp's exceptions don't contain them. Thread-safe.
@@ -16,6 +18,7 @@ public final class Handshakes {
     private final Map<String, X509Certificate> shown = new ConcurrentHashMap<>();
     private final Set<String> asking = ConcurrentHashMap.newKeySet();
 
+    private final Map<Socket, String> servers = Collections.synchronizedMap(new WeakHashMap<>());
     private volatile String trusted = "";
     private volatile String ownIssuer = "";
 
@@ -53,9 +56,21 @@ public final class Handshakes {
         return asking.contains(key(server));
     }
 
-    private static String key(Socket server) {
-        SSLSession session = ((SSLSocket) server).getHandshakeSession();
-        return session.getPeerHost() + " " + session.getPeerPort();
+    /// Returns a factory that remembers which server each socket is for. Through a proxy, a socket knows only the proxy's port.
+    SSLSocketFactory recording(SSLSocketFactory sockets) {
+        return new LayeredSockets() {
+            @Override
+            public Socket createSocket(Socket connected, String host, int port, boolean autoClose)
+                    throws IOException {
+                Socket socket = sockets.createSocket(connected, host, port, autoClose);
+                servers.put(socket, host + " " + port);
+                return socket;
+            }
+        };
+    }
+
+    private String key(Socket server) {
+        return servers.getOrDefault(server, "");
     }
 
     private static String key(NodeAddress server) {

@@ -71,7 +71,7 @@ public final class Trust {
                             tls, manager(authorities), client.hostnameVerifier(), handshakes);
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(new KeyManager[] {own}, new TrustManager[] {check}, null);
-            SSLSocketFactory sockets = context.getSocketFactory();
+            SSLSocketFactory sockets = handshakes.recording(context.getSocketFactory());
             return client.newBuilder()
                     .connectionSpecs(SPECS)
                     .hostnameVerifier(check)
