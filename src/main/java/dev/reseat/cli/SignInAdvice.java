@@ -14,9 +14,9 @@ final class SignInAdvice {
     /// @param saved true for a saved connection, which takes no certificates from the environment
     static String of(VaultFailure why, boolean saved) {
         NodeAddress address = why.tried().address();
-        if (address.value().endsWith("/v1") && blamesPath(why)) {
-            return "The address %s ends in /v1, which Reseat adds itself. Use %s instead."
-                    .formatted(address, address.value().replaceFirst("/v1$", ""));
+        if (!address.shorter().isEmpty() && blamesPath(why)) {
+            return "Vault or OpenBao doesn’t respond at the address %s. Reseat adds the path of the API itself, so use %s instead, unless a gateway needs this path."
+                    .formatted(address, address.shorter().getFirst());
         }
         String advice =
                 switch (why) {
@@ -41,7 +41,7 @@ final class SignInAdvice {
                     + usual;
         }
         return switch (cause) {
-            case UNKNOWN_AUTHORITY ->
+            case UNKNOWN_AUTHORITY, SELF_SIGNED ->
                     "Set VAULT_CACERT to the file of the CA that signed it, or of the certificate itself if it’s self-signed. If that is set, the server may leave out an intermediate certificate.";
             case OTHER_NAME ->
                     "Connect by a name that it covers, or set VAULT_TLS_SERVER_NAME to one.";

@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Refusals whose cause the user couldn't see in the input.
 class HiddenCausesTest {
@@ -41,16 +43,17 @@ class HiddenCausesTest {
         }
     }
 
-    @Test
-    void anAddressThatEndsInV1DoesNotBlameTheToken() {
+    @ParameterizedTest
+    @ValueSource(strings = {"/v1", "/v1/sys/health"})
+    void anAddressWithAPathOfTheApiDoesNotBlameTheToken(String path) {
         FailedRequest first =
                 new FailedRequest(
                         "GET",
-                        new NodeAddress("https://bao.example.com/v1"),
+                        new NodeAddress("https://bao.example.com" + path),
                         "/v1/sys/seal-status");
         String advice = SignInAdvice.of(new VaultFailure.TokenRefused(first), false);
         assertTrue(
-                advice.contains("Use https://bao.example.com instead") && !advice.contains("token"),
+                advice.contains("use https://bao.example.com instead") && !advice.contains("token"),
                 advice);
 
         FailedRequest later =

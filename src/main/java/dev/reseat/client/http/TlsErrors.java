@@ -33,8 +33,8 @@ public final class TlsErrors {
         SELF_SIGNED("is self-signed", "Select it as CA certificate, or trust exactly this one."),
         UNKNOWN_AUTHORITY(
                 "is signed by an authority that isn’t trusted here",
-                "Under Certificates, select the CA certificate that signed it, or install that CA on this computer."
-                        + " If it is there, the server leaves out an intermediate certificate."),
+                "Select the CA certificate that signed it, or install that CA on this computer."
+                        + " If that doesn’t help, the server leaves out an intermediate certificate."),
         NOT_PINNED(
                 "is not the one you trust",
                 "If the server has a new one, remove the trusted certificate under Certificates and sign in"
@@ -52,7 +52,8 @@ public final class TlsErrors {
 
         TlsCause cause() {
             return switch (this) {
-                case SELF_SIGNED, UNKNOWN_AUTHORITY -> TlsCause.UNKNOWN_AUTHORITY;
+                case SELF_SIGNED -> TlsCause.SELF_SIGNED;
+                case UNKNOWN_AUTHORITY -> TlsCause.UNKNOWN_AUTHORITY;
                 case OTHER_NAME -> TlsCause.OTHER_NAME;
                 case EXPIRED, AUTHORITY_EXPIRED, UNUSABLE -> TlsCause.NEEDS_RENEWAL;
                 case NOT_YET_VALID, NOT_PINNED -> TlsCause.OTHER;
@@ -147,7 +148,8 @@ public final class TlsErrors {
                             + tried.address()
                             + " shows a different certificate than the one you trust",
                     flaw.cure,
-                    "\nTrusted: %s\nShown:   %s".formatted(trusted, shown.fingerprint()));
+                    "\nTrusted: %s\nShown:   %s".formatted(trusted, shown.fingerprint()),
+                    bySigner(certificate).cause());
         }
         String detail =
                 switch (flaw) {
@@ -184,13 +186,16 @@ public final class TlsErrors {
         if (ConnectionErrors.has(trouble, "unable to find valid certification path")
                 // A trusted authority has the same name but another key, as after a rebuild.
                 || ConnectionErrors.has(trouble, "signature check failed")) {
-            return shown != null
-                            && shown.getSubjectX500Principal()
-                                    .equals(shown.getIssuerX500Principal())
-                    ? Flaw.SELF_SIGNED
-                    : Flaw.UNKNOWN_AUTHORITY;
+            return bySigner(shown);
         }
         return Flaw.UNUSABLE;
+    }
+
+    private static Flaw bySigner(@Nullable X509Certificate shown) {
+        return shown != null
+                        && shown.getSubjectX500Principal().equals(shown.getIssuerX500Principal())
+                ? Flaw.SELF_SIGNED
+                : Flaw.UNKNOWN_AUTHORITY;
     }
 
     private static boolean is(Throwable trouble, Class<? extends Throwable> type) {

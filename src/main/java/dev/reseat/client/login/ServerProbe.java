@@ -64,7 +64,12 @@ public record ServerProbe(ReadClient client, ConnectionAttempt attempt) {
                 throw new RequestFailedException(TlsErrors.plain(reply.question().tried()));
             }
             if (!reply.ok()) {
-                throw new RequestFailedException(FailureParser.of(reply));
+                VaultFailure why = FailureParser.of(reply);
+                // This request has no token. A server asks for one below a path of its API, such as
+                // /v1/sys/health.
+                boolean wrongPath =
+                        why instanceof VaultFailure.TokenRefused && !at.shorter().isEmpty();
+                throw new RequestFailedException(wrongPath ? reply.notVault() : why);
             }
             JsonNode seal = reply.json();
             if (!seal.has("sealed") || !seal.has("initialized")) {

@@ -23,6 +23,7 @@ import javafx.beans.Observable;
 import javafx.beans.binding.Bindings;
 import javafx.scene.Node;
 import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.Label;
 import javafx.scene.control.Separator;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.Region;
@@ -43,6 +44,7 @@ final class FoldedFields extends VBox {
         fold("connect.fold.namespace", this::namespaces, FoldedFields::namespace);
         fold("connect.fold.naming", this::naming, now -> name(form.name().get().strip(), now));
         fold("connect.fold.certificates", () -> new TlsFields(model), FoldedFields::certificates);
+        getChildren().add(replacedCertificate());
         fold("connect.fold.more", this::extras, now -> more(now.extras()));
     }
 
@@ -58,6 +60,14 @@ final class FoldedFields extends VBox {
         }
         title.run();
         getChildren().add(fold);
+    }
+
+    /// Stands outside the fold, because the button of an error selects a CA too.
+    private Node replacedCertificate() {
+        Label note = PanelWidgets.words(Messages.text("connect.ca.replaces"), "muted");
+        note.setId("connect-ca-replaces");
+        form.tls().replaced().subscribe(replaced -> Visibility.show(note, !replaced.isEmpty()));
+        return note;
     }
 
     private Region namespaces() {

@@ -11,6 +11,7 @@ import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.kit.card.CardStack;
+import dev.reseat.ui.kit.desktop.FileQuestion;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
 import java.util.ArrayList;
@@ -129,8 +130,18 @@ public final class FormView extends VBox {
                 .findFirst();
     }
 
-    /// Changes the form. Signs in again if that has failed before.
     private void use(FormFix fix) {
+        if (fix.equals(FormFix.SELECT_AUTHORITY)) {
+            FileQuestion.Asked asked =
+                    new FileQuestion.Asked(Messages.text("connect.ca"), "", List.of());
+            FileQuestion.ask(this, asked, answer -> apply(FormFix.authority(answer.file())));
+        } else {
+            apply(fix);
+        }
+    }
+
+    /// Changes the form. Signs in again if that has failed before.
+    private void apply(FormFix fix) {
         boolean again = problem.isPresent();
         fix.change().accept(model.form());
         if (again) {

@@ -150,6 +150,13 @@ record NodeFacts(
                             accept,
                             () -> panel.model().host().accept(node.apiAddress())));
         }
+        if (why.filter(VaultFailure::certificateRejected).isPresent()) {
+            return card.with(
+                    Action.recommended(
+                            "details-certificates",
+                            Messages.text("details.certificates"),
+                            () -> panel.model().host().changeRoute()));
+        }
         if (node.unrouted() && !badge.bad()) {
             return card.with(TextLine.muted(Messages.text("details.route.ways")))
                     .with(

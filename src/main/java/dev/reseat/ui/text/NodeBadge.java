@@ -91,7 +91,9 @@ public final class NodeBadge {
         if (node.failure().isPresent()) {
             VaultFailure why = node.failure().get();
             String reason = why.what() + " " + why.advice();
-            return node.withheld()
+            boolean unchecked =
+                    node.withheld() || (why.certificateRejected() && (recentEcho || node.active()));
+            return unchecked
                     ? new BadgeText(Messages.text("node.notRead"), Tone.NEUTRAL, reason)
                     : new BadgeText(Messages.text("node.notReached"), Tone.ATTENTION, reason);
         }

@@ -304,6 +304,19 @@ public sealed interface VaultFailure {
         };
     }
 
+    /// Returns true if a server has answered with a certificate that Reseat doesn't accept. That says nothing about its health.
+    default boolean certificateRejected() {
+        return this instanceof Untrusted
+                || lacksAuthority()
+                || (this instanceof TlsFailed f && f.cause() == TlsCause.SELF_SIGNED);
+    }
+
+    /// Returns true if the certificate of the CA that signed the server's would solve it.
+    default boolean lacksAuthority() {
+        return (this instanceof Untrusted u && u.cause() == TlsCause.UNKNOWN_AUTHORITY)
+                || (this instanceof TlsFailed f && f.cause() == TlsCause.UNKNOWN_AUTHORITY);
+    }
+
     /// Returns true if the token's policies keep it from the answer, so that asking again won't help.
     default boolean byPolicy() {
         return this instanceof Denied || this instanceof Held;

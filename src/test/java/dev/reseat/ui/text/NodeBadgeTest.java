@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.Example;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.TlsCause;
 import dev.reseat.vault.answer.ServerTime;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Mount;
@@ -96,5 +97,24 @@ class NodeBadgeTest {
         BadgeText badge = badge(2000);
         assertEquals("2,000 mounts down", badge.word());
         assertTrue(badge.why().endsWith("docs-0009/ and 1,990 more."), badge::why);
+    }
+
+    @Test
+    void aNodeWhoseCertificateIsRejectedIsUncheckedWhileTheClusterHearsFromIt() {
+        VaultFailure other =
+                new VaultFailure.TlsFailed(
+                        Example.tried(),
+                        "it shows another certificate",
+                        "",
+                        "",
+                        TlsCause.UNKNOWN_AUTHORITY);
+        Node silent =
+                Node.listed("bao-1", Example.tried().address(), NodeRole.STANDBY, "", null, "")
+                        .failed(other);
+        BadgeText heard =
+                NodeBadge.of(silent.echoed(new ServerTime(Example.START, Duration.ofSeconds(2))));
+        assertEquals(Tone.NEUTRAL, heard.tone());
+        assertTrue(heard.why().contains("another certificate"), heard::why);
+        assertTrue(NodeBadge.of(silent).bad());
     }
 }

@@ -67,6 +67,7 @@ public final class Form {
                     text("clientKey"),
                     text("serverName"),
                     text("pinned"),
+                    new SimpleStringProperty(""),
                     new SimpleStringProperty(""));
     private final ExtrasForm extras =
             new ExtrasForm(
@@ -113,6 +114,7 @@ public final class Form {
                 takeNamespace(ServerAddress.namespaceIn(before), ServerAddress.namespaceIn(typed)));
         method.addListener((_, before, now) -> change(before, now));
         route.parts().forEach(part -> part.subscribe(this::followRoute));
+        tls.followAuthority();
     }
 
     /// Keeps the address of Kubernetes up to date. A way that begins somewhere else leads to another server.
@@ -234,7 +236,9 @@ public final class Form {
                     .tunnel()
                     .ifPresent(to -> located.put(to, new NodeAddress(saved.address())));
         }
+        // The trusted certificate is set after the CA, so a connection that has both keeps both.
         texts.forEach((field, text) -> text.set(stored.getOrDefault(field, "")));
+        tls.replaced().set("");
         environment.set(saved.environment());
         readOnly.set(saved.readOnly());
         keepSecret.set(saved.keepSecret());

@@ -5,12 +5,23 @@ import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.ServerCertificate;
+import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /// A change of the form that solves a problem.
 ///
 /// @param trusts true if the user vouches for a server with it, so that Reseat doesn't recommend it
 public record FormFix(String label, boolean trusts, Consumer<Form> change) {
+    /// Stands for [#authority] until the user has selected the file.
+    public static final FormFix SELECT_AUTHORITY =
+            new FormFix(Messages.text("connect.ca.select"), false, _ -> {});
+
+    /// Trusts the CA certificates in a file from now on.
+    public static FormFix authority(Path file) {
+        return new FormFix(
+                SELECT_AUTHORITY.label(), false, form -> form.tls().ca().set(file.toString()));
+    }
+
     /// Expects the cluster that has answered from now on.
     static FormFix accept(SavedConnection accepted) {
         return new FormFix(

@@ -61,7 +61,9 @@ public record Problem(
                 instead.isPresent() ? "" : failure.advice(),
                 failure.words(),
                 shown,
-                instead.or(() -> shown.map(FormFix::trust)),
+                failure.lacksAuthority()
+                        ? Optional.of(FormFix.SELECT_AUTHORITY)
+                        : instead.or(() -> shown.map(FormFix::trust)),
                 // The message names the step that failed.
                 instead.isPresent() || shown.isPresent() ? List.of() : steps);
     }
@@ -145,21 +147,27 @@ public record Problem(
                                 new TextLine(
                                         TextLine.Mark.CODE,
                                         said("connect.words", repeated ? "" : words)));
-        if (certificate.isPresent()) {
-            card =
-                    card.with(TextLine.plain(Messages.text("connect.trust.about")))
-                            .with(facts(certificate.get()));
+        if (certificate.isEmpty()) {
+            return card.with(fix.stream().map(way -> button(way, use)).toArray(Action[]::new));
         }
-        if (fix.isPresent()) {
-            FormFix way = fix.get();
-            Runnable run = () -> use.accept(way);
-            card =
-                    card.with(
-                            way.trusts()
-                                    ? Action.plain("connect-trust", way.label(), run)
-                                    : Action.recommended("connect-remedy", way.label(), run));
-        }
-        return card;
+        // The recommended way stands before the fingerprint, which only the other one needs.
+        Action[] recommended =
+                fix.filter(way -> !way.trusts()).stream()
+                        .map(way -> button(way, use))
+                        .toArray(Action[]::new);
+        String about =
+                Messages.text(
+                        recommended.length == 0 ? "connect.trust.about" : "connect.trust.instead");
+        return card.with(TextLine.plain("", recommended), TextLine.plain(about))
+                .with(facts(certificate.get()))
+                .with(button(FormFix.trust(certificate.get()), use));
+    }
+
+    private static Action button(FormFix way, Consumer<FormFix> use) {
+        Runnable run = () -> use.accept(way);
+        return way.trusts()
+                ? Action.plain("connect-trust", way.label(), run)
+                : Action.recommended("connect-remedy", way.label(), run);
     }
 
     private static String said(String key, String text) {

@@ -1,12 +1,16 @@
 package dev.reseat.ui.connect.model;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.FakeSignIn;
 import dev.reseat.profile.SavedConnection;
+import dev.reseat.profile.SavedTls;
 import dev.reseat.ui.connect.ConnectScreen;
 import dev.reseat.ui.connect.FormView;
+import dev.reseat.ui.kit.desktop.FileQuestion;
 import dev.reseat.ui.window.fixtures.Headless;
 import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.address.ServerAddress;
@@ -18,11 +22,16 @@ import dev.reseat.vault.signin.ConnectionStep;
 import dev.reseat.vault.signin.Login;
 import dev.reseat.vault.signin.SignIn;
 import dev.reseat.vault.signin.SignInQuestion;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// The decision to trust a certificate, made by the user.
 @Headless
@@ -30,33 +39,36 @@ class TrustingTest {
     private static final ServerCertificate SHOWN =
             new ServerCertificate("CN=bao", "CN=bao", Instant.EPOCH, Instant.EPOCH, "AB:CD");
 
+    private TlsCause cause = TlsCause.SELF_SIGNED;
     private final ConnectScreen screen = new ConnectScreen();
-    private final ConnectModel model = screen.model(new SelfSigned(screen.server()));
+    private final ConnectModel model = screen.model(new Untrusted(screen.server(), () -> cause));
 
-    /// Lets in only those who have pinned its certificate.
-    private record SelfSigned(FakeSignIn trusted) implements SignIn {
+    /// Lets in only those who have pinned its certificate, or selected a CA.
+    private record Untrusted(FakeSignIn trusted, Supplier<TlsCause> cause) implements SignIn {
         @Override
         public Greeting greet(ServerAddress server, Consumer<ConnectionStep.Stage> begun) {
-            return pinned(server)
+            return trusts(server)
                     ? trusted.greet(server, begun)
                     : new Greeting.NotMet(refused(server), List.of());
         }
 
         @Override
         public Outcome signIn(ServerAddress server, Login login, SignInQuestion.Asker asker) {
-            return pinned(server)
+            return trusts(server)
                     ? trusted.signIn(server, login, asker)
                     : new Outcome.Failed(refused(server));
         }
 
-        private static boolean pinned(ServerAddress server) {
-            return server.tls().pinned().equals(SHOWN.fingerprint());
+        private static boolean trusts(ServerAddress server) {
+            String pinned = server.tls().pinned();
+            return pinned.isEmpty()
+                    ? server.tls().ca().isPresent()
+                    : pinned.equals(SHOWN.fingerprint());
         }
 
-        private static VaultFailure refused(ServerAddress server) {
+        private VaultFailure refused(ServerAddress server) {
             FailedRequest tried = new FailedRequest("GET", server.address(), "/v1/x");
-            return new VaultFailure.Untrusted(
-                    tried, "is self-signed", "", SHOWN, "", TlsCause.OTHER);
+            return new VaultFailure.Untrusted(tried, "is not trusted", "", SHOWN, "", cause.get());
         }
     }
 
@@ -122,5 +134,58 @@ class TrustingTest {
         model.signIn();
         assertEquals(List.of(), screen.made());
         assertEquals("", model.form().tls().pinned().get());
+    }
+
+    @Test
+    void forAnUnknownAuthorityTheBlueButtonSelectsItsCertificate(@TempDir Path folder) {
+        Path file = folder.resolve("ca.pem");
+        cause = TlsCause.UNKNOWN_AUTHORITY;
+        type("https://bao.example.com:8200");
+        Toolkit.run(() -> {
+            FormView form = new FormView(model);
+            form.addEventHandler(FileQuestion.ASKED, question -> question.answer(file, 0));
+            model.signIn();
+            assertFalse(form.lookup("#connect-trust").getStyleClass().contains("primary"));
+            assertInstanceOf(Button.class, form.lookup(".primary")).fire();
+        });
+        assertEquals(1, screen.made().size());
+        assertEquals(new SavedTls(file.toString(), "", "", "", ""), screen.saved().tls());
+    }
+
+    @Test
+    void aSelectedCaReplacesTheTrustedCertificateUntilItIsRemoved() {
+        TlsForm tls = model.form().tls();
+        tls.pinned().set("AB:CD");
+        Toolkit.run(() -> {
+            Node note = new FormView(model).lookup("#connect-ca-replaces");
+            tls.ca().set("ca.pem");
+            assertEquals("", tls.pinned().get());
+            assertTrue(note.isVisible());
+            tls.ca().set("");
+            assertEquals("AB:CD", tls.pinned().get());
+            assertFalse(note.isVisible());
+        });
+    }
+
+    @Test
+    void aSavedConnectionWithBothKeepsItsTrustedCertificate() {
+        for (String ca : List.of("first.pem", "second.pem")) {
+            model.select(
+                    SavedConnection.of(
+                            Map.of(
+                                    "name",
+                                    ca,
+                                    "address",
+                                    "https://bao",
+                                    "ca",
+                                    ca,
+                                    "pinned",
+                                    "AB:CD")));
+            assertEquals("AB:CD", model.form().typed().tls().pinned());
+            assertEquals("", model.form().tls().replaced().get());
+        }
+        model.form().tls().ca().set("third.pem");
+        model.select(SavedConnection.of(Map.of("name", "plain", "address", "https://other")));
+        assertEquals("", model.form().typed().tls().pinned());
     }
 }
