@@ -6,6 +6,8 @@ public enum RiskKind {
     FAILED_BEFORE,
     /// A node can't start the new version.
     FAILS,
+    /// The user hasn't accepted the nodes' addresses. Doing so also removes risks that follow.
+    NOT_ACCEPTED,
     /// The cluster loses its quorum.
     CLUSTER_STOPS,
     /// The user can't sign in again.

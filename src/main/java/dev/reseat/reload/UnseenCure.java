@@ -11,8 +11,11 @@ public final class UnseenCure {
 
     private UnseenCure() {}
 
-    /// Returns sentences. Empty if neither a load balancer nor the token's limit is in the way.
+    /// Returns sentences. Empty unless an unaccepted address, a load balancer or the token's limit is in the way.
     public static Optional<String> of(ReloadPlan plan) {
+        if (plan.nodes().stream().anyMatch(n -> Balancing.NOT_ACCEPTED.equals(n.unseen()))) {
+            return Optional.of(Balancing.ACCEPT);
+        }
         if (plan.nodes().stream().anyMatch(PlannedNode::balanced)
                 && plan.traits().standbys() == ServerTraits.Standbys.ANSWER_FOR_THEMSELVES) {
             return Optional.of(Balancing.CURE);

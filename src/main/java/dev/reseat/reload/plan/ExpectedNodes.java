@@ -161,6 +161,9 @@ public final class ExpectedNodes {
     /// Says why a node with trouble can't be read, as a clause.
     static String why(Node node) {
         VaultFailure trouble = node.failure().orElseThrow();
+        if (trouble instanceof VaultFailure.NotAccepted) {
+            return Balancing.NOT_ACCEPTED;
+        }
         boolean silent =
                 trouble instanceof VaultFailure.Unreachable
                         || trouble instanceof VaultFailure.TimedOut;
@@ -203,12 +206,14 @@ public final class ExpectedNodes {
             ClusterSnapshot snapshot, Optional<Node> node, NodeAddress asked) {
         List<Node> nodes = snapshot.nodes().known().orElse(List.of());
         ServerTraits traits = snapshot.traits();
+        Balancing balancing = Balancing.of(snapshot);
+        String hidden = balancing.awaitsAcceptance() ? Balancing.NOT_ACCEPTED : BALANCED;
         PlannedNode column =
                 new PlannedNode(
                         node.map(Node::name).orElse(asked.value()),
                         asked,
                         node.map(Node::role).orElse(NodeRole.UNKNOWN),
-                        node.filter(Balancing.of(snapshot)::hides).isPresent() ? BALANCED : null);
+                        node.filter(balancing::hides).isPresent() ? hidden : null);
         return traits.othersRunPlugins() ? shared(nodes, column) : column;
     }
 

@@ -8,6 +8,7 @@ import dev.reseat.reload.UnseenCure;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.Balancing;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.Raft;
@@ -76,7 +77,16 @@ record UnseenNodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
                 }
             }
         }
-        if (!unseen.isEmpty()) {
+        if (!unseen.isEmpty()
+                && unseen.values().stream().allMatch(Balancing.NOT_ACCEPTED::equals)) {
+            List<String> names = List.copyOf(unseen.keySet());
+            found.warn(
+                    RiskKind.NOT_ACCEPTED,
+                    Code.UNSEEN_NODES,
+                    names,
+                    "Let Reseat send your token to %s. Without that, it may miss a failure there and continue."
+                            .formatted(Plurals.some(names.stream().sorted().toList())));
+        } else if (!unseen.isEmpty()) {
             List<String> names = List.copyOf(unseen.keySet());
             Set<String> reasons = new LinkedHashSet<>(unseen.values());
             add(
@@ -104,13 +114,16 @@ record UnseenNodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
         found.warn(RiskKind.UNSEEN, Code.UNSEEN_NODES, nodes, text);
     }
 
-    /// A route that leads elsewhere or refuses the token has a cure of its own.
+    /// A route that leads elsewhere, refuses the token or lacks its CA has a cure of its own.
     private Optional<String> cure() {
         return snapshot.nodes().known().orElse(List.of()).stream()
                 .filter(Node::unrouted)
                 .flatMap(n -> n.failure().stream())
-                .filter(VaultFailure.RouteFailed.class::isInstance)
-                .map(why -> why.what() + " " + why.advice())
+                .filter(why -> why instanceof VaultFailure.RouteFailed || why.lacksAuthority())
+                .map(why ->
+                        why.lacksAuthority()
+                                ? "Select the CA certificate that has signed those of all nodes."
+                                : why.what() + " " + why.advice())
                 .findFirst()
                 .or(() -> UnseenCure.of(plan));
     }

@@ -2,12 +2,18 @@ package dev.reseat.vault.snapshot;
 
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.List;
 
 /// Decides whose answer comes from a node's address. If standbys run plugins, an answer through a load balancer names no node. Pure.
 public record Balancing(ServerTraits traits, Part<List<Node>> nodes) {
     public static final String CURE = "To check each node, connect through Kubernetes or SSH.";
+
+    /// The reason why a node can't be checked until the user accepts its address, as a clause.
+    public static final String NOT_ACCEPTED = "it may not get your token yet";
+
+    public static final String ACCEPT = "To check each node, let Reseat send your token there.";
 
     public static Balancing of(ClusterSnapshot snapshot) {
         return new Balancing(snapshot.traits(), snapshot.nodes());
@@ -22,6 +28,17 @@ public record Balancing(ServerTraits traits, Part<List<Node>> nodes) {
     public boolean hides(Node node) {
         boolean alone = nodes instanceof Part.Known<List<Node>>(var all, _) && all.size() == 1;
         return node.way() == Node.Way.BALANCED && traits.othersRunPlugins() && !alone;
+    }
+
+    /// Returns true if the nodes have addresses of their own, which the user has yet to accept.
+    public boolean awaitsAcceptance() {
+        return nodes.known().orElse(List.of()).stream()
+                .anyMatch(n -> n.trouble() instanceof VaultFailure.NotAccepted);
+    }
+
+    /// Says how each node gets to answer for itself, as a sentence.
+    public String cure() {
+        return awaitsAcceptance() ? ACCEPT : CURE;
     }
 
     /// Names who answers at a node's address.

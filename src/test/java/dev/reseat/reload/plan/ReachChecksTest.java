@@ -26,14 +26,17 @@ import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.UnseenCure;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.Balancing;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.snapshot.Raft;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// Checks for the scope and for the nodes that the requests reach.
@@ -144,10 +147,12 @@ class ReachChecksTest {
                 tuned(BAO_2_7).withNodes(known(List.of(active.failed(why), standby)));
 
         assertSays(
-                global(other),
-                WARNING,
+                global(other), WARNING, Code.UNSEEN_NODES, "Let Reseat send your token to bao-1");
+        assertEquals(
                 Code.UNSEEN_NODES,
-                "can’t check bao-1 (you haven’t accepted");
+                global(other).checks().getFirst().code(),
+                "the cure comes first");
+        assertEquals(Optional.of(Balancing.ACCEPT), UnseenCure.of(global(other)));
         assertSilent(global(other), Code.NODE_SILENT);
         assertTrue(global(other).sendable());
         assertSays(local(leader), STOP, Code.TOKEN_WITHHELD, "bao-0");
