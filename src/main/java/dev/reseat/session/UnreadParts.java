@@ -123,7 +123,7 @@ final class UnreadParts {
                     new Gap(
                             Open.DOWN,
                             "Any node may answer at %s. %s"
-                                    .formatted(hidden.get().asked(), Balancing.CURE),
+                                    .formatted(hidden.get().asked(), Balancing.of(snapshot).cure()),
                             true));
         }
         int unprobed = snapshot.external().unprobed();
