@@ -205,6 +205,10 @@ final class SnapshotComparison {
         if (was.role() != NodeRole.UNKNOWN && is.role() != NodeRole.UNKNOWN) {
             add(subject, Aspect.ROLE, was.role().label(), is.role().label());
         }
+        if (was.withheld() && !NodeBadge.of(is).bad()) {
+            // The user has accepted its address, and it is as it was.
+            return;
+        }
         String seen = NodeBadge.of(is).word();
         if (!add(subject, Aspect.SEEN, NodeBadge.of(was).word(), seen)) {
             add(subject, Aspect.SEAL, was.seal().label(), is.seal().label());

@@ -58,6 +58,9 @@ final class Banners {
 
     private boolean routesDismissed;
 
+    /// The question that a plan has taken over. Its banner doesn't return, because it could cover a card that the user clicks.
+    private List<NodeAddress> leftToPlan = List.of();
+
     /// @param open shows the page of a run
     Banners(WindowModel model, ExternalRequest asked, Consumer<RunId> open) {
         this.model = model;
@@ -72,6 +75,7 @@ final class Banners {
                         model.live().stateProperty(),
                         model.addresses().elsewhereProperty(),
                         model.addresses().askedProperty(),
+                        model.selection().mountsProperty().map(Set::isEmpty),
                         model.snapshots().shownProperty(),
                         model.snapshots().mounts().runProperty().map(Optional::isPresent),
                         model.navigation().all().noticesProperty())
@@ -105,7 +109,10 @@ final class Banners {
         }
         NodeAddresses addresses = model.addresses();
         List<NodeAddress> open = addresses.askedProperty().get();
-        if (!open.isEmpty()) {
+        if (open.isEmpty() || !model.selection().mounts().isEmpty()) {
+            leftToPlan = open;
+        }
+        if (!open.equals(leftToPlan)) {
             // without an answer, no other node is read
             all.add(question(open));
         }

@@ -70,6 +70,7 @@ final class HeaderView extends HBox {
                 .forEach(words -> words.textProperty().subscribe(this::requestLayout));
         this.live = new LivePill(() -> model.live().togglePause());
         getStyleClass().add("header");
+        token.setId("window-token-left");
         place.setId("window-place");
         place.setMinWidth(USE_PREF_SIZE);
         namespace.setId("window-namespace");
@@ -99,9 +100,11 @@ final class HeaderView extends HBox {
                         product,
                         note,
                         PanelWidgets.space(),
-                        searchPlace(() -> popovers.search.open()),
+                        // The text of these two changes, so they stand where that moves nothing
+                        // else.
                         live,
                         token,
+                        searchPlace(() -> popovers.search.open()),
                         refresh(),
                         panelButton);
         model.texts().liveProperty().subscribe(live::show);

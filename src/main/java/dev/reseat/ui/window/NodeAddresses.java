@@ -3,12 +3,14 @@ package dev.reseat.ui.window;
 import dev.reseat.profile.ClusterMemory;
 import dev.reseat.session.Connection;
 import dev.reseat.ui.refresh.LiveConnection;
+import dev.reseat.ui.reload.model.AddressQuestion;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Preferences;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Node;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -23,6 +25,8 @@ public final class NodeAddresses {
     private final LiveConnection live;
     private final Preferences remembered;
     private final Set<NodeAddress> postponed = new HashSet<>();
+    private final ReadOnlyObjectWrapper<List<NodeAddress>> unaccepted =
+            new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<List<NodeAddress>> asked =
             new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<Optional<NodeAddress>> elsewhere =
@@ -36,7 +40,7 @@ public final class NodeAddresses {
                 .subscribe(now -> {
                     if (now.isEmpty()) {
                         postponed.clear();
-                        asked.set(List.of());
+                        ask(List.of());
                         elsewhere.set(Optional.empty());
                     }
                 });
@@ -61,7 +65,7 @@ public final class NodeAddresses {
         live.connectionProperty()
                 .get()
                 .ifPresent(to -> {
-                    asked.set(needed(now) ? open(to) : List.of());
+                    ask(needed(now) ? to.cluster().unaccepted() : List.of());
                     to.tunnelTo()
                             .ifPresent(place -> {
                                 to.memory(remembered).elsewhere(true);
@@ -77,11 +81,23 @@ public final class NodeAddresses {
         return nodes.size() > 1 || nodes.stream().anyMatch(Node::withheld);
     }
 
-    private List<NodeAddress> open(Connection to) {
-        return to.cluster().unaccepted().stream()
-                .filter(a -> !postponed.contains(a))
-                .sorted(Comparator.comparing(NodeAddress::value))
-                .toList();
+    private void ask(Collection<NodeAddress> addresses) {
+        List<NodeAddress> all =
+                addresses.stream().sorted(Comparator.comparing(NodeAddress::value)).toList();
+        asked.set(all.stream().filter(a -> !postponed.contains(a)).toList());
+        unaccepted.set(all);
+    }
+
+    /// Returns the open question, or else the postponed one.
+    Optional<AddressQuestion> question() {
+        List<NodeAddress> open = asked.get();
+        if (!open.isEmpty()) {
+            return Optional.of(new AddressQuestion(open, true, () -> accept(open), this::postpone));
+        }
+        List<NodeAddress> all = unaccepted.get();
+        return all.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new AddressQuestion(all, false, () -> accept(all), this::askAgain));
     }
 
     /// Lets the token go to these addresses, now and whenever the user connects to the same cluster.
@@ -91,7 +107,7 @@ public final class NodeAddresses {
                 .ifPresent(to -> {
                     to.cluster().accept(Set.copyOf(nodes));
                     to.memory(remembered).accept(nodes);
-                    asked.set(open(to));
+                    ask(to.cluster().unaccepted());
                     live.refresh();
                 });
     }
@@ -108,7 +124,7 @@ public final class NodeAddresses {
 
     void askAgain() {
         postponed.clear();
-        live.connectionProperty().get().ifPresent(to -> asked.set(open(to)));
+        ask(unaccepted.get());
     }
 
     /// Regards the connection as local, now and whenever the same address leads to the same cluster.
@@ -131,6 +147,11 @@ public final class NodeAddresses {
     /// Addresses to ask about now, in order.
     public ReadOnlyObjectProperty<List<NodeAddress>> askedProperty() {
         return asked.getReadOnlyProperty();
+    }
+
+    /// Also the addresses that the user has postponed.
+    ReadOnlyObjectProperty<List<NodeAddress>> unacceptedProperty() {
+        return unaccepted.getReadOnlyProperty();
     }
 
     /// The address because of which a loopback connection counts as production.

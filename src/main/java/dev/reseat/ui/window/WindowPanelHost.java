@@ -6,6 +6,7 @@ import dev.reseat.text.Plurals;
 import dev.reseat.ui.details.PluginTestRead;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.refresh.LiveState;
+import dev.reseat.ui.reload.model.AddressQuestion;
 import dev.reseat.ui.reload.model.PanelHost;
 import dev.reseat.ui.reload.version.NewVersionModel;
 import dev.reseat.ui.state.DetailsTarget;
@@ -16,6 +17,7 @@ import dev.reseat.vault.signin.Environment;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 
@@ -55,6 +57,13 @@ record WindowPanelHost(WindowModel window, NewVersionModel newVersion) implement
     @Override
     public void practiceOnCopy(ReloadPlan plan) {
         window.copies().open(Optional.of(plan));
+    }
+
+    @Override
+    public ObservableValue<Optional<AddressQuestion>> addressQuestion() {
+        NodeAddresses addresses = window.addresses();
+        return Bindings.createObjectBinding(
+                addresses::question, addresses.askedProperty(), addresses.unacceptedProperty());
     }
 
     @Override

@@ -47,7 +47,7 @@ class PlanHintsTest {
                                             MountPath.secret("billing"),
                                             MountPath.secret("payroll")));
             assertEquals(
-                    List.of("They may share a process, and go down together."),
+                    List.of("The mounts may share a process and fail together."),
                     LedgerSample.texts(window, "#reload-pace-note"));
             window.press("#reload-version-newer");
             assertEquals(List.of(), LedgerSample.texts(window, "#reload-pace-note"));

@@ -81,7 +81,10 @@ class PlanPanelTest {
             assertEquals(button.getMinX(), mounts.getMinX(), 0.5, "the same edges");
             assertEquals(button.getMaxX(), mounts.getMaxX(), 0.5, "the same edges");
             if (percent == 100) {
-                assertSeenAtOnce(scene, "#reload-mounts", "#reload-risk-count");
+                Bounds result = bounds(scene.lookup("#reload-rehearsal-0"));
+                assertTrue(
+                        bounds(scene.lookup("#reload-scroll")).contains(result),
+                        "the answer to the button is in sight");
             }
         });
     }

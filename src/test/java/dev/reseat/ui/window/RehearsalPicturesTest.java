@@ -106,7 +106,7 @@ class RehearsalPicturesTest {
                                             MountPath.auth("corp-ci")));
                             fail(w);
                         },
-                        "4 risks"),
+                        "5 risks"),
                 small(
                         "rehearsal-failed-confirmed",
                         RehearsalPicturesTest::allowed,

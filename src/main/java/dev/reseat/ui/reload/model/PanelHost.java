@@ -31,6 +31,9 @@ public interface PanelHost {
     /// Copies the programs of all versions to simulated nodes that lack them. Empty on a real cluster.
     Optional<Action> copying(List<String> nodes);
 
+    /// Empty while every node may get the token.
+    ObservableValue<Optional<AddressQuestion>> addressQuestion();
+
     /// True while the server refuses the token.
     ObservableValue<Boolean> tokenRefused();
 }

@@ -31,7 +31,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/// The rows What, Scope, Node, Version and Pace of a plan. Unavailable options stay visible, disabled and with their reason.
+/// The rows What, Scope, Version, Pace and Node of a plan. Unavailable options stay visible, disabled and with their reason.
 final class PlanOptionsView extends VBox {
     private final ReloadModel model;
     private final VersionOptionsView version;
@@ -66,12 +66,15 @@ final class PlanOptionsView extends VBox {
                 PanelWidgets.column(
                         "plan-rows",
                         row("reload.what", target),
-                        targetNote,
                         row("reload.scope", scope),
-                        scopeNote,
+                        version.row(),
+                        row("reload.pace", pace.control()),
+                        // The rest comes and goes, so it stands below the rows that are always
+                        // there.
                         nodeRow,
                         version,
-                        row("reload.pace", pace.control()),
+                        targetNote,
+                        scopeNote,
                         paceNote);
         stepDown.setId("reload-how");
         Visibility.whileNotEmpty(stepDown);

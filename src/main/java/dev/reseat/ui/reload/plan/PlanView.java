@@ -9,38 +9,49 @@ import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.kit.card.CardStack;
+import dev.reseat.ui.kit.popup.TabStops;
+import dev.reseat.ui.reload.model.AddressQuestion;
 import dev.reseat.ui.reload.model.PanelHost;
 import dev.reseat.ui.reload.model.RehearsalModel;
 import dev.reseat.ui.reload.model.ReloadModel;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.IntegerProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.value.ObservableStringValue;
 import javafx.beans.value.ObservableValue;
+import javafx.geometry.Bounds;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/// A plan before it is sent: what prevents it, its mounts, the options, the risks, and one fold for the rest. The buttons stay in
-/// place while the rest scrolls.
+/// A plan before it is sent: its mounts, the options, what prevents it, the risks, and one fold for the rest. The buttons and an
+/// open question stay in place while the rest scrolls.
 public final class PlanView extends VBox {
     /// Limits the mounts to a part of the height.
     private static final double MOUNTS_MOST = 0.36;
 
+    private static final double QUESTION_MOST = 0.3;
+    private static final double MARGIN = 8;
+
     private final ReloadModel model;
     private final PanelHost host;
-    private final CardStack first = new CardStack("reload-part", this::focusButton);
+
     private final MountList mounts;
     private final PlanOptionsView options;
+    private final CardStack notices = new CardStack("reload-part", this::focusButton);
     private final CardStack risks = new CardStack("reload-part", this::focusButton);
     private final IntegerProperty riskCount = new SimpleIntegerProperty();
+    private final BooleanProperty stopped = new SimpleBooleanProperty();
     private final ObservableStringValue hiddenRisks;
     private final Label logs = PlanOptionsView.note("reload-logs");
     private final Lazy<PlanDetails> details;
@@ -50,7 +61,16 @@ public final class PlanView extends VBox {
     private final Button rehearse = PanelWidgets.button("reload-rehearse", "", () -> {});
     private final Button send;
     private final ObservableValue<Boolean> tokenRefused;
+    private final ObservableValue<Optional<AddressQuestion>> asked;
+    private final AddressQuestionView question =
+            new AddressQuestionView(this, heightProperty().multiply(QUESTION_MOST));
     private List<String> shown = List.of();
+    private boolean asking;
+    private List<Card> shownNotices = List.of();
+
+    /// True once the user has pressed the button that rehearses these mounts.
+    private boolean rehearsed;
+
     private Runnable onRehearsal = () -> {};
 
     public PlanView(ReloadModel model, PanelHost host) {
@@ -58,25 +78,32 @@ public final class PlanView extends VBox {
         this.host = host;
         this.mounts = new MountList("reload-mounts", model::include, host::showDetails);
         this.tokenRefused = host.tokenRefused();
+        this.asked = host.addressQuestion();
         this.send = PanelWidgets.primary("reload-review", "", model::review);
         this.options =
                 new PlanOptionsView(model, new VersionOptionsView(model.options(), host::register));
         this.details = new Lazy<>(() -> new PlanDetails(model, host));
         this.fold = Fold.details("reload-details", details::get);
-        VBox body = PanelWidgets.column("reload-body", first, mounts, options, risks, fold);
+        VBox body = PanelWidgets.column("reload-body", mounts, options, notices, risks, fold);
         this.scroll = PanelWidgets.scroll(body);
-        VBox footer = PanelWidgets.column("reload-footer", logs, reason, rehearse, send);
+        VBox footer =
+                PanelWidgets.column(
+                        "reload-footer", question, logs, hiddenStop(), reason, rehearse, send);
         model.rehearsal().newestProperty().addListener((_, _, _) -> onRehearsal.run());
         model.logsProperty().subscribe(() -> onRehearsal.run());
         tokenRefused.subscribe(_ -> onRehearsal.run());
+        asked.subscribe(_ -> onRehearsal.run());
         hiddenRisks =
                 Bindings.createStringBinding(
                         this::countHiddenRisks,
+                        notices.boundsInParentProperty(),
                         risks.boundsInParentProperty(),
                         scroll.heightProperty(),
                         riskCount);
         mounts.maxHeightProperty().bind(heightProperty().multiply(MOUNTS_MOST));
         scroll.setId("reload-scroll");
+        // takes what the footer leaves
+        scroll.setPrefHeight(0);
         send.setMaxWidth(Double.MAX_VALUE);
         rehearse.setMaxWidth(Double.MAX_VALUE);
         VBox.setVgrow(scroll, Priority.ALWAYS);
@@ -84,9 +111,28 @@ public final class PlanView extends VBox {
         getChildren().setAll(scroll, footer);
     }
 
+    /// Says why the button is disabled if a low window hides the reason.
+    private Label hiddenStop() {
+        Label note = PlanOptionsView.note("reload-hidden-stop");
+        note.textProperty()
+                .bind(
+                        Bindings.createStringBinding(
+                                () ->
+                                        stopped.get()
+                                                        && notices.getLayoutY() + 4 * MARGIN
+                                                                > scroll.getHeight()
+                                                ? Messages.text("reload.hiddenStop")
+                                                : "",
+                                stopped,
+                                notices.layoutYProperty(),
+                                scroll.heightProperty()));
+        return note;
+    }
+
     private String countHiddenRisks() {
+        CardStack last = risks.isVisible() ? risks : notices;
         boolean hidden =
-                riskCount.get() > 0 && risks.getBoundsInParent().getMaxY() > scroll.getHeight();
+                riskCount.get() > 0 && last.getBoundsInParent().getMaxY() > scroll.getHeight();
         return hidden ? Messages.text("reload.risks", riskCount.get()) : "";
     }
 
@@ -100,13 +146,14 @@ public final class PlanView extends VBox {
         mounts.show(listed ? PlanRows.offered(plan) : List.of());
         Visibility.show(mounts, !mounts.getItems().isEmpty());
         options.show(plan);
-        onRehearsal = () -> judge(plan, trouble, busy);
-        judge(plan, trouble, busy);
         List<String> now = mounts.getItems().stream().map(MountList.Item::path).toList();
         if (!now.equals(shown)) {
             shown = now;
+            rehearsed = false;
             toTop();
         }
+        onRehearsal = () -> judge(plan, trouble, busy);
+        judge(plan, trouble, busy);
     }
 
     /// Shows what is known about the plan, which a rehearsal changes.
@@ -125,28 +172,33 @@ public final class PlanView extends VBox {
                         .flatMap(List::stream)
                         .toList();
         boolean alarming = model.alarming(plan);
-        List<Card> notices = new ArrayList<>();
+        List<Card> cards = new ArrayList<>();
         if (!trouble.isEmpty()) {
-            notices.add(PlanCards.notStarted(trouble));
+            cards.add(PlanCards.notStarted(trouble));
         }
-        PlanCards.failedBefore(plan, alarming, model.failures()).ifPresent(notices::add);
-        PlanCards.stops(plan).ifPresent(notices::add);
-        PlanCards.stranded(plan, model.moveAlong()).ifPresent(notices::add);
+        PlanCards.failedBefore(plan, alarming, model.failures()).ifPresent(cards::add);
+        PlanCards.stops(plan).ifPresent(cards::add);
+        PlanCards.stranded(plan, model.moveAlong()).ifPresent(cards::add);
         if (plan.steps().isEmpty() && !plan.leftOut().isEmpty()) {
-            notices.add(PlanCards.skipped(plan));
+            cards.add(PlanCards.skipped(plan));
         }
         if (!denied.isEmpty()) {
-            notices.add(PlanCards.denied(denied));
+            cards.add(PlanCards.denied(denied));
         }
         List<Card> tried = rehearsal.all();
-        notices.addAll(tried);
-        if (first.getChildren().isEmpty() && !notices.isEmpty()) {
-            toTop();
+        cards.addAll(tried);
+        notices.show(cards, model.names());
+        // The answer to a button of the footer comes into sight, unless that would move something
+        // under the pointer.
+        if ((rehearsed || !trouble.isEmpty()) && !cards.equals(shownNotices) && !scroll.isHover()) {
+            revealNotices();
         }
-        first.show(notices, model.names());
+        shownNotices = cards;
+        stopped.set(!plan.sendable());
         Optional<Card> risky = PlanCards.risks(plan, said);
         risks.show(risky.stream().toList(), model.names());
-        riskCount.set(risky.map(c -> c.lines().size()).orElse(0));
+        long alarms = cards.stream().filter(c -> c.tone().compareTo(Tone.ATTENTION) >= 0).count();
+        riskCount.set((int) alarms + risky.map(c -> c.lines().size()).orElse(0));
         Card passed = PlanCards.passed(plan, said);
         fold.summary(PlanCards.summary(plan, passed));
         fold.fill(() ->
@@ -162,16 +214,24 @@ public final class PlanView extends VBox {
                 && !tried.isEmpty()
                 && getScene() != null
                 && rehearse.equals(getScene().getFocusOwner())) {
-            toTop();
-            first.getChildren().getFirst().requestFocus();
+            notices.getChildren().getFirst().requestFocus();
         }
         boolean untried = !busy && model.rehearsal().comesFirst(plan);
+        boolean answering =
+                getScene() != null && TabStops.holds(question, getScene().getFocusOwner());
+        boolean wasAsking = asking;
+        asking = asked.getValue().filter(AddressQuestion::open).isPresent();
+        if (answering && asking != wasAsking) {
+            // the button is about to go, and a second Enter must do nothing
+            requestFocus();
+        }
+        question.show(asked.getValue());
         offer(button, untried);
         Visibility.show(send, !untried);
         boolean refused = tokenRefused.getValue();
         rehearse.setDisable(refused && !busy);
         // then the next step is another token
-        String look = refused || !denied.isEmpty() ? "" : "primary";
+        String look = refused || asking || !denied.isEmpty() ? "" : "primary";
         PanelWidgets.emphasize(send, alarming ? "danger-button" : look);
         PanelWidgets.shorten(
                 send,
@@ -215,9 +275,13 @@ public final class PlanView extends VBox {
         button.ifPresent(b -> {
             rehearse.setText(b.text());
             PanelWidgets.emphasize(
-                    rehearse, blue || b.kind() == Action.Kind.RECOMMENDED ? "primary" : "");
+                    rehearse,
+                    !asking && (blue || b.kind() == Action.Kind.RECOMMENDED) ? "primary" : "");
             PanelWidgets.explain(rehearse, b.about());
-            rehearse.setOnAction(_ -> b.run().run());
+            rehearse.setOnAction(_ -> {
+                rehearsed = true;
+                b.run().run();
+            });
         });
     }
 
@@ -226,20 +290,38 @@ public final class PlanView extends VBox {
         return hiddenRisks;
     }
 
+    /// Scrolls down until the notices are in sight, as far as their beginning stays.
+    private void revealNotices() {
+        if (getScene() == null || !notices.isVisible()) {
+            return;
+        }
+        applyCss();
+        layout();
+        double view = scroll.getViewportBounds().getHeight();
+        double hidden = scroll.getContent().getLayoutBounds().getHeight() - view;
+        Bounds place = notices.getBoundsInParent();
+        double wanted = Math.min(place.getMaxY() + MARGIN - view, place.getMinY() - MARGIN);
+        if (hidden > 0) {
+            scroll.setVvalue(Math.clamp(wanted / hidden, 0, 1));
+        }
+    }
+
     public void toTop() {
         scroll.setVvalue(0);
     }
 
     /// Focuses the button of the recommended action.
     public void focusButton() {
-        if (rehearse.isVisible()
+        if (asking) {
+            question.focus();
+        } else if (rehearse.isVisible()
                 && !rehearse.isDisabled()
                 && rehearse.getStyleClass().contains("primary")) {
             rehearse.requestFocus();
         } else if (!send.isDisabled()) {
             send.requestFocus();
-        } else if (!first.getChildren().isEmpty()) {
-            first.getChildren().getFirst().requestFocus();
+        } else if (!notices.getChildren().isEmpty()) {
+            notices.getChildren().getFirst().requestFocus();
         }
     }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Hyperlink;
@@ -28,8 +29,7 @@ final class VersionOptionsView extends VBox {
     private final Button create;
     private final Label note = PlanOptionsView.note("reload-version-note");
     private final Hyperlink newer = PanelWidgets.link("reload-version-newer", "", () -> {});
-    private final HBox newerRow =
-            PanelWidgets.row("plan-row", PanelWidgets.label("", "plan-name"), newer);
+    private final HBox row;
     private final CheckBox pin = new CheckBox();
     private Optional<VersionOptions> offered = Optional.empty();
 
@@ -50,12 +50,13 @@ final class VersionOptionsView extends VBox {
                 PanelWidgets.button("reload-version-new", Messages.text("reload.version.new"), add);
         create.setAccessibleText(Messages.text("reload.version.new.say"));
         create.setMinWidth(USE_PREF_SIZE);
-        getChildren()
-                .setAll(
-                        PlanOptionsView.row("reload.version", choice.control(), create),
-                        newerRow,
-                        pin,
-                        note);
+        row = PlanOptionsView.row("reload.version", choice.control(), create);
+        getChildren().setAll(newer, pin, note);
+    }
+
+    /// The row with the choice. This view has the rest, which takes no room while it says nothing.
+    HBox row() {
+        return row;
     }
 
     private void choose() {
@@ -73,7 +74,7 @@ final class VersionOptionsView extends VBox {
     /// @param whyNot the reason to show if there is no choice
     void show(ReloadPlan plan, Optional<VersionOptions> now, String whyNot) {
         offered = now;
-        Visibility.show(newerRow, false);
+        Visibility.show(newer, false);
         Visibility.show(create, now.isPresent());
         choice.control().setDisable(now.isEmpty());
         note.setText(
@@ -106,6 +107,7 @@ final class VersionOptionsView extends VBox {
             pin.setSelected(wanted.pinning() == Pinning.SET);
             pin.setText(Messages.text("reload.version.pin", o.plugin().name()));
         });
+        Visibility.show(this, getChildren().stream().anyMatch(Node::isVisible));
     }
 
     private void mention(ReloadTarget.OfPlugin plugin, String version) {
@@ -115,6 +117,6 @@ final class VersionOptionsView extends VBox {
             choice.control().requestFocus();
             options.moveTo(plugin, version);
         });
-        Visibility.show(newerRow, true);
+        Visibility.show(newer, true);
     }
 }
