@@ -7,10 +7,11 @@ import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.plan.ExpectedNodes;
+import dev.reseat.reload.state.OtherMounts;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.StopConditions;
-import dev.reseat.text.OneLine;
 import dev.reseat.vault.Cluster;
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.MountLocation;
@@ -229,7 +230,8 @@ final class DamageSurvey {
         }
         recorder.perform(threads, tasks);
         List<DownMount> half = halfStarted.values().stream().sorted(DownMount.BY_NODE).toList();
-        half.forEach(d -> found.untold().add(halfStarted(d)));
+        Namespace here = recorder.run().plan().origin().namespace();
+        half.forEach(d -> found.untold().add(OtherMounts.halfStarted(d, here)));
         // After a step-down, it is a result too that there is no external mount.
         boolean whole = again && recorder.run().plan().stepsDown();
         if (whole
@@ -392,11 +394,5 @@ final class DamageSurvey {
                                 .takenOver()
                                 .filter(t -> t.node().equals(place.node()))
                                 .isPresent());
-    }
-
-    private String halfStarted(DownMount d) {
-        String here = d.mount().seenFrom(recorder.run().plan().origin().namespace());
-        return "%s on %s answers, but its start failed: %s"
-                .formatted(here, d.node(), OneLine.of(d.words()));
     }
 }

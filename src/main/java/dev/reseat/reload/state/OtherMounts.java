@@ -2,8 +2,12 @@ package dev.reseat.reload.state;
 
 import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadEvent.Surveyed;
+import dev.reseat.text.OneLine;
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountLocation;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Mounts outside the plan, as surveyed before and after the reload.
@@ -29,6 +33,23 @@ public record OtherMounts(@Nullable Surveyed before, @Nullable Surveyed now, boo
     /// Mounts that respond, although their start has failed.
     public List<DownMount> halfStarted() {
         return now == null ? List.of() : now.halfStarted();
+    }
+
+    /// Says what the survey couldn't check, as clauses.
+    ///
+    /// @param here the namespace of the run
+    public List<String> unchecked(Namespace here) {
+        Set<String> known =
+                halfStarted().stream().map(d -> halfStarted(d, here)).collect(Collectors.toSet());
+        return now == null
+                ? List.of()
+                : now.untold().stream().filter(c -> !known.contains(c)).toList();
+    }
+
+    /// Describes a half-started mount. A survey stores this among what it couldn't check, so never change the words.
+    public static String halfStarted(DownMount d, Namespace here) {
+        return "%s on %s answers, but its start failed: %s"
+                .formatted(d.mount().seenFrom(here), d.node(), OneLine.of(d.words()));
     }
 
     /// Names the nodes at which such a mount should have answered, and told nothing.
