@@ -1,6 +1,7 @@
 package dev.reseat.cli;
 
 import dev.reseat.text.HiddenCharacters;
+import dev.reseat.text.OneLine;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -154,9 +155,10 @@ final class Output {
                 : safe;
     }
 
-    /// Keeps a text on one line, so that it can't pass for a line of Reseat or a command of a CI runner.
+    /// Keeps a text on one line, so that it can't pass for a line of Reseat or a command of a CI runner. Quotes a doubled
+    /// error of the server once.
     static String harmless(String text) {
-        return HiddenCharacters.inText(text.lines().collect(Collectors.joining(" ")));
+        return HiddenCharacters.inText(OneLine.once(text.lines().collect(Collectors.joining(" "))));
     }
 
     private void print(String line, boolean toError) {

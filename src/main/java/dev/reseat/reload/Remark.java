@@ -23,7 +23,9 @@ public record Remark(Topic topic, String text) {
         /// Names other mounts that answer although their start has failed, or may have.
         HALF_STARTED,
         /// Repeats a check of the plan. See [Check#lasts()].
-        LASTING
+        LASTING,
+        /// Says what couldn't be checked, beside a result that doesn't depend on it.
+        UNCHECKED
     }
 
     public static Remark other(String text) {

@@ -127,6 +127,11 @@ public record Verdict(
         this(word, sentence, beside, List.of(), detail);
     }
 
+    /// Returns the additional facts of one topic.
+    public List<String> about(Remark.Topic topic) {
+        return remarks.stream().filter(r -> r.topic() == topic).map(Remark::text).toList();
+    }
+
     /// Returns the additional facts without those that are shown elsewhere.
     public String besideWithout(Predicate<Remark> shown) {
         return remarks.isEmpty()

@@ -8,7 +8,8 @@ public final class OneLine {
     private static final Pattern SPACE = Pattern.compile("[\\s\\u0085\\u2028\\u2029]+");
 
     private static final Pattern TWICE =
-            Pattern.compile("\\b2 errors occurred: \\* (.+?) \\* \\1(?=$| \\* )");
+            Pattern.compile(
+                    "\\b2 errors occurred:\\s+\\* (.{1,2000}?)\\s+\\* \\1(?=\\s*(?:$|[*.,;()]))");
 
     private OneLine() {}
 
@@ -16,8 +17,13 @@ public final class OneLine {
         return SPACE.matcher(text).replaceAll(" ").strip();
     }
 
-    /// Also says an error once that the server lists twice, once for each plugin protocol that it has tried.
+    /// Makes an error one line, and says it [#once].
     public static String ofError(String text) {
-        return TWICE.matcher(of(text)).replaceAll("$1");
+        return once(of(text));
+    }
+
+    /// Says an error once that the server lists twice, once for each plugin protocol that it has tried.
+    public static String once(String line) {
+        return TWICE.matcher(line).replaceAll("$1");
     }
 }

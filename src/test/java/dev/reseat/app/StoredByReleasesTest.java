@@ -403,7 +403,8 @@ class StoredByReleasesTest {
             JsonNode then = JSON.readTree(line);
             String id = then.at("/plan/id").asString();
             // The killed run ends now, by the rules of today.
-            Set<String> changed = id.startsWith(killed) ? Set.of("at", "time", "rules") : Set.of();
+            Set<String> changed =
+                    id.startsWith(killed) ? Set.of("at", "time", "rules", "topic") : Set.of();
             assertKept(then, user.json("history " + id).ends(0).json(), changed, id);
         }
     }

@@ -365,7 +365,7 @@ class StoredJsonTest {
                         """
                         Trouble OTHER NO_MOUNT ANOTHER_MOUNT NOT_TOLD FORWARDED DENIED UNWATCHED\
                         """,
-                        "Topic OTHER NOT_RELOADED LEFTOVERS DOWN CONNECTIONS LOGS HALF_STARTED LASTING",
+                        "Topic OTHER NOT_RELOADED LEFTOVERS DOWN CONNECTIONS LOGS HALF_STARTED LASTING UNCHECKED",
                         "Says RESTART CORE_RESTART ERROR WARNING OTHER",
                         "Level PASS NOTE WARNING STOP",
                         "NodeRole ACTIVE STANDBY PERFORMANCE_STANDBY UNKNOWN",

@@ -48,6 +48,6 @@ public record FirstError(List<PlannedMount> mounts, String node, String words) {
 
     /// Returns true if a text quotes it.
     public boolean isIn(String text) {
-        return OneLine.of(text).contains(OneLine.of(words));
+        return OneLine.ofError(text).contains(OneLine.ofError(words));
     }
 }

@@ -453,7 +453,7 @@ public record ReloadResults(
     }
 
     static String sentence(String words) {
-        String line = OneLine.of(words);
+        String line = OneLine.ofError(words);
         return line.length() > WORDS
                 ? line.substring(0, WORDS) + "…"
                 : line.endsWith(".") ? line : line + ".";

@@ -21,11 +21,11 @@ import dev.reseat.reload.state.StepFacts.FormerError;
 import dev.reseat.reload.state.StepReports;
 import dev.reseat.reload.state.StepState;
 import dev.reseat.reload.state.UnconfirmedNodes;
+import dev.reseat.reload.state.UnnamedFailure;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.PluginBuild;
-import dev.reseat.vault.snapshot.FailedReloads;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Builds the sentences of a verdict: the result, and additional facts.
 final class VerdictSentences {
@@ -209,12 +210,15 @@ final class VerdictSentences {
         if (errors > 0) {
             return Plurals.of(errors, "participant") + " reported an error.";
         }
+        List<CellRef> unnamed = UnnamedFailure.all(run);
+        if (unnamed.size() == 1 && UnnamedFailure.isAlone(run, unnamed.getFirst())) {
+            return "The reload failed for " + where(unnamed) + ".";
+        }
         List<CellRef> unread =
                 touched.stream().filter(p -> run.cells().at(p).seen() == null).toList();
-        return "The server reported a failure, "
-                + (unread.isEmpty()
-                        ? "but no mount shows one."
-                        : "and " + mounts(unread) + " couldn’t be checked.");
+        return unread.isEmpty()
+                ? "The reload failed, but Reseat can’t tell on which mount."
+                : "The server reported a failure, and " + mounts(unread) + " couldn’t be checked.";
     }
 
     private boolean bad(CellRef place) {
@@ -431,7 +435,7 @@ final class VerdictSentences {
         return why.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        "%s %s, so %s restart can’t be checked."
+                        "%s %s, so only the nodes’ logs could verify %s restart."
                                 .formatted(subject, why, one ? "its" : "their"));
     }
 
@@ -507,22 +511,17 @@ final class VerdictSentences {
                 .forEach(r -> other.accept(r.summary() + "."));
         lagging().ifPresent(other);
         failedBeside().ifPresent(other);
-        doubted().ifPresent(text -> lines.add(new Remark(Topic.HALF_STARTED, text)));
+        SharedCause.of(run, List.of())
+                .forEach(text -> lines.add(new Remark(Topic.HALF_STARTED, text)));
         unmounted().ifPresent(other);
-        Optional.ofNullable(run.otherMounts().now())
-                .filter(s -> !s.untold().isEmpty() && !plan.stepsDown())
-                .ifPresent(s ->
-                        lines.add(
-                                new Remark(
-                                        s.halfStarted().isEmpty()
-                                                ? Topic.OTHER
-                                                : Topic.HALF_STARTED,
-                                        "Unclear: " + Plurals.some(s.untold()) + ".")));
-        if (word == Verdict.Word.PARTIAL || word == Verdict.Word.FAILED) {
-            uncheckedNodes().ifPresent(other);
+        Consumer<String> unchecked = text -> lines.add(new Remark(Topic.UNCHECKED, text));
+        boolean failed = word == Verdict.Word.PARTIAL || word == Verdict.Word.FAILED;
+        if (failed) {
+            uncheckedNodes().ifPresent(unchecked);
         }
+        notSurveyed().forEach(unchecked);
         if (!touched.isEmpty()) {
-            UnseenCure.of(plan).ifPresent(other);
+            UnseenCure.of(plan).ifPresent(failed ? unchecked : other);
         }
         run.stopped().filter(s -> !told(s)).ifPresent(s -> other.accept(s.why()));
         boolean saidNoActive = detail == Verdict.Detail.UNCONFIRMED && onlyActiveMissing();
@@ -540,12 +539,17 @@ final class VerdictSentences {
         return lines;
     }
 
-    private Optional<String> doubted() {
-        List<String> mounts =
-                ReloadResults.of(run).doubted().stream()
-                        .map(m -> m.seenFrom(plan.origin().namespace()))
-                        .toList();
-        return mounts.isEmpty() ? Optional.empty() : Optional.of(FailedReloads.doubt(mounts));
+    /// Names the first things that the survey of other mounts couldn't check. A step-down's verdict does that itself.
+    private List<String> notSurveyed() {
+        List<String> all =
+                plan.stepsDown()
+                        ? List.of()
+                        : run.otherMounts().unchecked(plan.origin().namespace());
+        Stream<String> rest =
+                all.size() > NAMED ? Stream.of((all.size() - NAMED) + " more") : Stream.empty();
+        return Stream.concat(all.stream().limit(NAMED), rest)
+                .map(clause -> "Not checked: " + sentence(clause))
+                .toList();
     }
 
     /// Names the standbys that answer for themselves, and have yet to do the reload.
@@ -638,6 +642,7 @@ final class VerdictSentences {
         touched.stream()
                 .filter(p -> !run.confirmed(p) && !bad(p) && !run.behind(p))
                 .filter(p -> run.errorBeforeFailover(p).isEmpty())
+                .filter(p -> run.cells().at(p).seen() == null || !UnnamedFailure.at(run, p))
                 .filter(p ->
                         run.nodes().get(p.node()).unseen() == null
                                 || run.reports().of(run.stepOf(p)).isEmpty())

@@ -1,5 +1,6 @@
 package dev.reseat.ui.text;
 
+import dev.reseat.text.OneLine;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
@@ -43,7 +44,7 @@ public final class ErrorText {
     }
 
     private static String oneLine(String error) {
-        return error.strip().replaceAll("\\s+", " ");
+        return OneLine.ofError(error);
     }
 
     /// Keeps a known cause. Otherwise leaves out the middle, because a server puts the cause at the end of its message.

@@ -74,7 +74,7 @@ class VerdictSentencesTest {
                                 .run());
         assertTrue(verdict.confirmed());
         assertEquals(
-                "docs-0/ responds on 1 node. It runs the same binary as before, so its restart can’t be checked.",
+                "docs-0/ responds on 1 node. It runs the same binary as before, so only the nodes’ logs could verify its restart.",
                 verdict.sentence());
     }
 

@@ -56,7 +56,12 @@ class ErrorTextTest {
         assertEquals(
                 "… " + cause,
                 ErrorText.shortened(
-                        "failed to reload: 2 errors occurred: * %1$s * %1$s".formatted(cause)));
+                        "failed to reload: 2 errors occurred: * %s * %s"
+                                .formatted(cause, "incompatible API version ".repeat(5))));
+        assertEquals(
+                "failed: " + cause,
+                ErrorText.shortened(
+                        "failed: 2 errors occurred:\n\t* %1$s\n\t* %1$s\n\n".formatted(cause)));
     }
 
     @Test
