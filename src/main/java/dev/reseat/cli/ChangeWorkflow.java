@@ -231,6 +231,7 @@ final class ChangeWorkflow {
                 next.send(step, next.review(step), SecretValues.NONE, () -> {}).progress();
         out.note(progress.notRecorded());
         RunText.print(progress.run(), true, next.now.snapshot().catalog().known(), out);
+        RunText.printUnchecked(progress.run(), out);
         return progress.run();
     }
 
@@ -368,12 +369,16 @@ final class ChangeWorkflow {
         };
     }
 
-    private static CommandFailure risksNotAccepted(Refusal refusal, Map<String, String> risks) {
+    private CommandFailure risksNotAccepted(Refusal refusal, Map<String, String> risks) {
         String why = refusal.why();
         String advice = "";
         if (!risks.isEmpty()) {
             why = String.join(" ", risks.values());
             advice = "To go on anyway, add: --accept " + String.join(" --accept ", risks.keySet());
+        }
+        String trust = call.trustOptions(session.connection());
+        if (risks.containsKey(Check.Code.UNSEEN_NODES.name()) && !trust.isEmpty()) {
+            advice = "Add " + trust + " to check the nodes. " + advice;
         }
         return new CommandFailure(
                 new Refusal(refusal.code(), "Nothing was reloaded. " + why), advice);
@@ -510,6 +515,7 @@ final class ChangeWorkflow {
                     .asking(rehearse, askedPace)
                     .print(done);
         }
+        RunText.printUnchecked(run, out);
         boolean saved =
                 ReportSaver.deliver(call, new Journal.Stored(run.plan(), all), options.report);
         if (after != null) {

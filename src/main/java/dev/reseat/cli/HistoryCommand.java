@@ -79,6 +79,7 @@ final class HistoryCommand extends Subcommand {
         }
         PlanText.print(stored.plan(), false, out);
         RunText.print(stored.run(), false, Optional.empty(), out);
+        RunText.printUnchecked(stored.run(), out);
         return out.end(
                 ReportSaver.FORMAT,
                 ReportSaver.deliver(call, stored, report) ? ExitCode.DONE : ExitCode.STUCK);

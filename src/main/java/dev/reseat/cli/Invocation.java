@@ -25,7 +25,7 @@ import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.Assessment;
-import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.Balancing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -270,23 +270,31 @@ final class Invocation implements AutoCloseable {
         return announce(session, session.read());
     }
 
+    private static List<String> unaccepted(Connection on) {
+        return on.cluster().unaccepted().stream().map(NodeAddress::value).sorted().toList();
+    }
+
+    /// Returns the options that let the token go to all nodes. Empty if it may already.
+    String trustOptions(Connection on) {
+        return unaccepted(on).stream()
+                .map(a -> "--trust-node " + quoted(a))
+                .collect(Collectors.joining(" "));
+    }
+
     /// Names the cluster that was read, and the nodes that may not get the token.
     Assessment announce(Session session, Assessment now) {
         Connection on = session.connection();
-        List<String> unaccepted =
-                on.cluster().unaccepted().stream().map(NodeAddress::value).sorted().toList();
+        List<String> unaccepted = unaccepted(on);
         boolean withheld =
-                now.snapshot().nodes().known().orElse(List.of()).stream().anyMatch(Node::withheld);
+                now.snapshot().nodes().known().orElse(List.of()).stream()
+                        .anyMatch(n -> n.withheld() || Balancing.of(now.snapshot()).hides(n));
         ArrayNode untrusted = output.document().putArray("untrustedNodes");
         if (withheld && !unaccepted.isEmpty()) {
             unaccepted.forEach(untrusted::add);
-            String options =
-                    unaccepted.stream()
-                            .map(a -> "--trust-node " + quoted(a))
-                            .collect(Collectors.joining(" "));
+
             output.note(
                     "Reseat doesn’t check %s, because only the cluster names these addresses. To send your token there, add: %s"
-                            .formatted(Plurals.of(unaccepted.size(), "node"), options));
+                            .formatted(Plurals.of(unaccepted.size(), "node"), trustOptions(on)));
         }
         output.document()
                 .putObject("connection")

@@ -3,6 +3,7 @@ package dev.reseat.cli;
 import dev.reseat.cli.Output.Tone;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.Remark;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.RunFailures;
@@ -13,6 +14,7 @@ import dev.reseat.reload.state.FirstError;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.RunReporting;
 import dev.reseat.reload.verdict.AttentionNeeded;
+import dev.reseat.reload.verdict.SharedCause;
 import dev.reseat.text.OneLine;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.PluginErrorGuide;
@@ -70,25 +72,39 @@ final class RunText {
                                 id(run.plan().id()),
                                 verdict.get().shown(),
                                 verdict.get().sentence()));
-        if (!verdict.get().beside().isEmpty()) {
-            out.say(verdict.get().beside());
+        printMessages(run, catalog, out);
+        SharedCause.afterVerdict(run, messages(run).keySet().stream().limit(QUOTED).toList())
+                .forEach(out::say);
+        String beside = otherRemarks(verdict.get());
+        if (!beside.isEmpty()) {
+            out.say(beside);
         }
-        unknown(run).entrySet().stream()
-                .limit(QUOTED)
-                .forEach(e ->
-                        out.say(
-                                "  Unknown on %s: %s"
-                                        .formatted(Plurals.some(e.getValue()), e.getKey())));
-        run.logs().gaps().forEach(gap -> out.say(Tone.WARNING, gap));
+
         run.plan()
                 .leftOut()
                 .forEach(l -> out.say(Tone.WARNING, "Left out: " + l.path() + ". " + l.why()));
-        printMessages(run, catalog, out);
         if (fresh) {
             new RunFailures(run, Damage.atEnd(run))
                     .writeWarning()
                     .ifPresent(warning -> out.say(Tone.WARNING, warning));
         }
+    }
+
+    /// Prints what couldn't be checked. It comes after the next steps, where nobody takes it for the cause.
+    static void printUnchecked(ReloadRun run, Output out) {
+        run.verdict().ifPresent(verdict -> verdict.about(Remark.Topic.UNCHECKED).forEach(out::say));
+        unknown(run).entrySet().stream()
+                .limit(QUOTED)
+                .forEach(e ->
+                        out.say(
+                                "Unknown on %s: %s"
+                                        .formatted(Plurals.some(e.getValue()), e.getKey())));
+        run.logs().gaps().forEach(gap -> out.say(Tone.WARNING, gap));
+    }
+
+    private static String otherRemarks(Verdict verdict) {
+        return verdict.besideWithout(
+                r -> r.topic() == Remark.Topic.HALF_STARTED || r.topic() == Remark.Topic.UNCHECKED);
     }
 
     /// Quotes and explains the errors of a run.
@@ -157,7 +173,7 @@ final class RunText {
     private static Map<String, Set<String>> messages(ReloadRun run) {
         Map<String, Set<String>> found = placesByMessage(run);
         FirstError first = FirstError.of(run).orElse(null);
-        if (first == null || run.verdict().filter(v -> first.isIn(v.beside())).isPresent()) {
+        if (first == null || run.verdict().filter(v -> first.isIn(otherRemarks(v))).isPresent()) {
             return found;
         }
         Map<String, Set<String>> ordered = new LinkedHashMap<>();

@@ -36,10 +36,10 @@ class RunTextTest {
                         .run(host -> {
                             RunText.print(
                                     runs.run(), true, Optional.empty(), new Output(host, false));
+                            RunText.printUnchecked(runs.run(), new Output(host, false));
                             return 0;
                         })
                         .out();
-
         assertTrue(printed.contains("no schema ::error::forged"), printed);
         assertEquals(
                 List.of(), printed.lines().filter(line -> line.strip().startsWith("::")).toList());
