@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// The badges of past runs, in the words of their own pages. Only the events tell whether an accepted run is *done*, so each such
-/// run is read once. Immutable.
+/// The badges of past runs, in the words of their own pages. Only the events tell whether an accepted run is *done*, or a partial
+/// one *failed*, so each such run is read once. Immutable.
 ///
 /// @param read the badges of the runs that were read
 public record PastBadges(Map<RunId, BadgeText> read) {
@@ -49,7 +49,10 @@ public record PastBadges(Map<RunId, BadgeText> read) {
 
     private Stream<Journal.Summary> unread(List<Journal.Summary> runs) {
         return runs.stream()
-                .filter(run -> run.verdict().equals(Verdict.Word.ACCEPTED.label()))
+                .filter(run ->
+                        run.verdict().equals(Verdict.Word.ACCEPTED.label())
+                                || (run.verdict().equals(Verdict.Word.PARTIAL.label())
+                                        && run.detail() == Verdict.Detail.NONE))
                 .filter(run -> !read.containsKey(run.run()));
     }
 }

@@ -4,6 +4,7 @@ import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.OwnAnswers;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.UnnamedFailure;
 
 /// The state of a cell, mount or node in a reload, with its word and color. The board draws later constants on top.
 public enum CellStatus {
@@ -25,6 +26,8 @@ public enum CellStatus {
     UNKNOWN("reload.cell.unknown", Tone.UNKNOWN),
     /// Its request is in progress, or its effect isn't visible yet.
     RELOADING("reload.cell.reloading", Tone.ACCENT),
+    /// The server has answered the reload of several mounts with an error, and nothing tells which of them has failed.
+    SUSPECTED("reload.cell.suspected", Tone.DANGER),
     /// The reload had no effect.
     FAILED("reload.cell.failed", Tone.DANGER),
     /// The plugin doesn't answer requests.
@@ -56,6 +59,9 @@ public enum CellStatus {
     public static CellStatus of(ReloadRun run, int mount, int node) {
         CellRef place = new CellRef(mount, node);
         CellState state = run.cells().at(place).state();
+        if (UnnamedFailure.at(run, place)) {
+            return UnnamedFailure.isAlone(run, place) ? FAILED : SUSPECTED;
+        }
         if (!(state instanceof CellState.Unverified)) {
             return of(run, state);
         }
@@ -99,6 +105,6 @@ public enum CellStatus {
     }
 
     public boolean bad() {
-        return this == FAILED || this == DOWN;
+        return this == SUSPECTED || this == FAILED || this == DOWN;
     }
 }

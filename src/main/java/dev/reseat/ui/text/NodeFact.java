@@ -149,7 +149,7 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
     /// Orders nodes by how much they need attention, the least number first.
     public int rank() {
         return switch (counts.together()) {
-            case DOWN, FAILED -> 0;
+            case DOWN, FAILED, SUSPECTED -> 0;
             case UNKNOWN, UNCONFIRMED -> 1;
             case RELOADING -> 2;
             case WAITING, NOT_RELOADED, UNVERIFIED, DONE, VERIFIED, REPORTED -> 3;
@@ -170,7 +170,7 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
     /// Returns the state without a number of mounts.
     private String kind() {
         return switch (counts.together()) {
-            case DOWN, FAILED -> Messages.text("run.withFailures");
+            case DOWN, FAILED, SUSPECTED -> Messages.text("run.withFailures");
             case WAITING, NOT_RELOADED -> Messages.text("run.unfinished");
             case UNKNOWN -> CellStatus.UNKNOWN.word();
             case RELOADING -> RELOADING.word();

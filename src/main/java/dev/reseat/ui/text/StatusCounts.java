@@ -16,6 +16,7 @@ import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.Cells;
 import dev.reseat.reload.state.OwnAnswers;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.UnnamedFailure;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -27,7 +28,11 @@ public final class StatusCounts {
     /// Counts the cells of a node.
     public static StatusCounts ofNode(ReloadRun run, int node) {
         Cells.Counts c = run.cells().countsOf(node);
-        return of(run, c, c.unverified() > 0 && OwnAnswers.at(run, node));
+        // Whichever mount it was, the reload has failed at this node.
+        int failed = (int) UnnamedFailure.all(run).stream().filter(p -> p.node() == node).count();
+        return of(run, c, c.unverified() > 0 && OwnAnswers.at(run, node))
+                .add(FAILED, failed)
+                .add(UNKNOWN, -failed);
     }
 
     private static StatusCounts of(ReloadRun run, Cells.Counts c, boolean ownAnswers) {
@@ -51,7 +56,7 @@ public final class StatusCounts {
             // Nothing tells which node has failed, but the mount has.
             return of(run, c, false).add(FAILED, 1).add(c.unknown() > 0 ? UNKNOWN : RELOADING, -1);
         }
-        if (c.unverified() == 0) {
+        if (c.unverified() + c.unknown() == 0) {
             return of(run, c, false);
         }
         StatusCounts counts = new StatusCounts();
@@ -94,6 +99,7 @@ public final class StatusCounts {
         return Stream.of(
                         DOWN,
                         FAILED,
+                        CellStatus.SUSPECTED,
                         RELOADING,
                         UNKNOWN,
                         WAITING,

@@ -3,8 +3,10 @@ package dev.reseat.ui.text;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.state.Cells;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.UnnamedFailure;
 import dev.reseat.reload.verdict.PlainSuccess;
 import dev.reseat.text.Plurals;
 import java.util.Arrays;
@@ -29,7 +31,18 @@ public final class VerdictBadge {
             return new BadgeText(
                     CellStatus.DONE.word(), CellStatus.DONE.tone(), reloaded(run) + ".");
         }
-        return run.verdict().map(VerdictBadge::of).orElseGet(VerdictBadge::none);
+        BadgeText stored = run.verdict().map(VerdictBadge::of).orElseGet(VerdictBadge::none);
+        return onlyFailed(run)
+                ? new BadgeText(CellStatus.FAILED.word(), CellStatus.FAILED.tone(), stored.why())
+                : stored;
+    }
+
+    /// Returns true for a *partial* run of which nothing is known but the server's error.
+    private static boolean onlyFailed(ReloadRun run) {
+        Cells.Counts cells = run.cells().counts();
+        return run.verdict().filter(v -> v.word() == Verdict.Word.PARTIAL).isPresent()
+                && cells.verified() + cells.unverified() == 0
+                && !UnnamedFailure.all(run).isEmpty();
     }
 
     private static String reloaded(ReloadRun run) {

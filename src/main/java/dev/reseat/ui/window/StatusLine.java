@@ -38,7 +38,11 @@ final class StatusLine extends HBox {
                         "shell.due.show",
                         () -> model.showOnBoard(texts.statusProperty().get().mounts()));
         texts.statusProperty()
-                .subscribe(s -> due.pseudoClassStateChanged(DOWN, s.mounts() == MountFilter.DOWN));
+                .subscribe(s ->
+                        due.pseudoClassStateChanged(
+                                DOWN,
+                                s.mounts() == MountFilter.DOWN
+                                        || s.mounts() == MountFilter.FAILED));
         Label reading = new Label(Messages.text("shell.readingNow"));
         reading.visibleProperty().bind(model.readingProperty());
         getChildren()

@@ -26,7 +26,7 @@ public enum CableLine {
             case VERIFIED -> FULL;
             case DONE, UNVERIFIED, REPORTED, UNCONFIRMED -> THIN;
             case RELOADING -> DASHED;
-            case FAILED, DOWN -> CROSSED;
+            case SUSPECTED, FAILED, DOWN -> CROSSED;
         };
     }
 

@@ -78,12 +78,20 @@ public final class RunSummary {
                 nodes(run, step));
     }
 
-    /// Says where the run is, in words that change only with the node: `Reloading on bao-3`.
+    /// Says where the run is: `Reloading on bao-3`, or `Checking bao-3`.
     public static String place(ReloadRun run) {
         Step step = run.plan().steps().get(run.currentStep());
         return step instanceof Step.Reload
-                ? Messages.text("run.step.place", nodes(run, step))
+                ? Messages.text(placeKey(run), nodes(run, step))
                 : Messages.text("run.step.version");
+    }
+
+    /// Returns the key of the words for what the run does, which agree with the nodes' bars.
+    public static String placeKey(ReloadRun run) {
+        boolean reloads =
+                run.steps().get(run.currentStep()) instanceof StepState.Out
+                        || run.cells().counts().reloading() > 0;
+        return reloads ? "run.step.place" : "run.step.place.checking";
     }
 
     private static String nodes(ReloadRun run, Step step) {

@@ -15,6 +15,7 @@ import dev.reseat.reload.state.EventText;
 import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.StepReports;
+import dev.reseat.reload.state.UnnamedFailure;
 import dev.reseat.text.Plurals;
 import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.kit.card.TextLine;
@@ -56,8 +57,8 @@ final class RunCards {
     private final String limit;
     private final String title;
 
-    /// The sentences below the nodes.
-    private final List<String> notes;
+    /// The answer in full, if the title is only its short form.
+    private final String whole;
 
     RunCards(RunSituation now, ZoneId zone, RunActions actions) {
         this.now = now;
@@ -82,8 +83,7 @@ final class RunCards {
                         ? answer
                         : briefly();
         // the list of mounts names what is down
-        String whole = title.equals(answer) || !damage.none() ? "" : answer + ".";
-        this.notes = Stream.concat(Stream.of(whole), notes()).filter(n -> !n.isEmpty()).toList();
+        this.whole = title.equals(answer) || !damage.none() ? "" : answer + ".";
     }
 
     private static String leftovers(RunSituation now) {
@@ -104,13 +104,22 @@ final class RunCards {
                                 || run.outage().isPresent()
                                 || !connections.down().isEmpty()
                                 || now.view().worse()
-                                || reportStands());
+                                || failureStands());
         return Card.headline("reload-verdict", down ? Tone.DANGER : Tone.NEUTRAL, title);
     }
 
-    /// Returns true if a node has reported an error, and no later check is the headline.
-    private boolean reportStands() {
-        return now.view().over() && run.checkedAgain().isEmpty() && run.reportedErrors() > 0;
+    /// Returns true if a server has reported an error that no mount shows, and no later check has found everything well.
+    private boolean failureStands() {
+        return now.view().over()
+                && run.checkedAgain().filter(ReloadEvent.CheckedAgain::allWell).isEmpty()
+                && (run.reportedErrors() > 0 || !UnnamedFailure.all(run).isEmpty());
+    }
+
+    /// Returns true if a later check has only found again that it can't tell which mount has failed.
+    private boolean checkAddsNothing() {
+        return damage.none()
+                && !UnnamedFailure.all(run).isEmpty()
+                && run.checkedAgain().filter(check -> !check.impaired().isEmpty()).isPresent();
     }
 
     /// Formats `13 of 18 done · Node by node · 4.0 s`, and after the end with the time in place of the counter.
@@ -147,18 +156,22 @@ final class RunCards {
 
     /// Returns what stands between the nodes and the mounts.
     List<Card> cards() {
-        TextLine[] said = notes.stream().map(TextLine::plain).toArray(TextLine[]::new);
+        List<String> notes = notes().toList();
+        String inferred = trouble.suspect().map(this::cause).orElse("");
         List<Card> cards = new ArrayList<>();
         cards.add(notRecorded());
         cards.add(RunRecord.trials(now.view()));
         cards.add(
                 focusableCard("run-cause")
-                        .with(said)
-                        .with(TextLine.muted(evidence()))
-                        .with(elsewhere())
-                        .with(quotes.cause(trouble.suspect().map(this::cause).orElse(""), notes)));
+                        .with(TextLine.plain(whole))
+                        .with(
+                                quotes.cause(
+                                        inferred,
+                                        Stream.concat(Stream.of(whole), notes.stream()).toList()))
+                        .with(notes.stream().map(TextLine::plain).toArray(TextLine[]::new))
+                        .with(TextLine.muted(evidence()), elsewhere()));
         cards.addAll(settled() ? List.of() : next.cards());
-        cards.addAll(List.of(warnings(), lasting(), connections(), notReloaded()));
+        cards.addAll(List.of(warnings(), lasting(), connections(), notReloaded(), unchecked()));
         cards.removeIf(Card::empty);
         return cards;
     }
@@ -222,6 +235,13 @@ final class RunCards {
             cards.add(reports(node, most));
         }
         cards.addAll(quotes.details());
+        cards.add(
+                Card.section("run-all-unchecked", Messages.text("run.notChecked.title"))
+                        .with(
+                                allUnchecked().stream()
+                                        .skip(1)
+                                        .map(TextLine::muted)
+                                        .toArray(TextLine[]::new)));
         Card record =
                 plan.mounts().isEmpty() ? Card.section("run-verdict", "") : RunRecord.of(plan);
         cards.add(
@@ -254,7 +274,9 @@ final class RunCards {
             return now.known() ? damage.sentence(home) : damage.formerly(home);
         }
         if (now.view().over()) {
-            return now.view().headline();
+            return checkAddsNothing()
+                    ? VerdictBadge.atEnd(run, now.view().plain())
+                    : now.view().headline();
         }
         if (now.past()) {
             return Messages.text("past.open");
@@ -281,7 +303,7 @@ final class RunCards {
         }
         if (run.verdict().isEmpty()) {
             return Messages.text(
-                    "run.step.place",
+                    RunSummary.placeKey(run),
                     Plurals.of(plan.steps().get(run.currentStep()).nodes().size(), "node"));
         }
         Verdict verdict = run.verdict().orElseThrow();
@@ -312,6 +334,9 @@ final class RunCards {
                                     .filter(_ -> damage.none())
                                     .map(ReloadEvent.Stopped::why)
                                     .orElse(""));
+        }
+        if (checkAddsNothing()) {
+            return Stream.of(remarks(verdict.get()), RunSummary.checkedAgain(run, zone));
         }
         return run.checkedAgain().isEmpty()
                 ? Stream.of(remarks(verdict.get()))
@@ -355,8 +380,8 @@ final class RunCards {
                     run.checkedAgain().isEmpty()
                             ? !leftovers.isEmpty()
                             : remark.text().equals(leftovers);
-            case DOWN, LASTING, CONNECTIONS, LOGS, NOT_RELOADED -> true;
-            case OTHER, HALF_STARTED -> false;
+            case DOWN, LASTING, CONNECTIONS, LOGS, NOT_RELOADED, HALF_STARTED, UNCHECKED -> true;
+            case OTHER -> false;
         };
     }
 
@@ -382,14 +407,33 @@ final class RunCards {
         boolean listed =
                 plan.mounts().size() <= RunRows.SHORT
                         && !(plan.choice().nodeByNode() && plan.atChosenNodes());
-        List<Remark> remarks =
-                run.verdict().filter(_ -> !listed).map(Verdict::remarks).orElse(List.of());
-        String words =
-                remarks.stream()
-                        .filter(r -> r.topic() == Remark.Topic.NOT_RELOADED)
-                        .map(Remark::text)
-                        .collect(Collectors.joining(" "));
+        String words = listed ? "" : String.join(" ", remarksAbout(Remark.Topic.NOT_RELOADED));
         return Card.section("run-not-reloaded", "").with(TextLine.muted(words));
+    }
+
+    /// Names the first thing that couldn't be checked. *Details* has all.
+    private Card unchecked() {
+        List<String> all = allUnchecked();
+        String line =
+                all.isEmpty()
+                        ? ""
+                        : Messages.text("run.notChecked.first", all.getFirst(), all.size() - 1);
+        return Card.section("run-unchecked", "").with(TextLine.muted(line));
+    }
+
+    /// A later check says itself what it couldn't reach. Missing logs don't matter to a verified run.
+    private List<String> allUnchecked() {
+        boolean verified = run.verdict().filter(v -> v.word() == Verdict.Word.VERIFIED).isPresent();
+        return Stream.concat(
+                        run.checkedAgain().isEmpty()
+                                ? remarksAbout(Remark.Topic.UNCHECKED).stream()
+                                : Stream.empty(),
+                        verified ? Stream.empty() : run.logs().unexpectedGaps().stream())
+                .toList();
+    }
+
+    private List<String> remarksAbout(Remark.Topic topic) {
+        return run.verdict().map(verdict -> verdict.about(topic)).orElse(List.of());
     }
 
     private Card lasting() {

@@ -1,12 +1,12 @@
 package dev.reseat.ui.reload.run;
 
 import dev.reseat.reload.ReloadEvent;
-import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.RunFailures;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.FirstError;
 import dev.reseat.reload.state.NodeLogs;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.SharedCause;
 import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.state.RunView;
@@ -57,7 +57,7 @@ final class RunQuotes {
                 : Stream.empty();
     }
 
-    /// Quotes the cause: the server's answer, or else a logged error. Names missing logs unless the run is verified.
+    /// Quotes the cause: the server's answer, or else a logged error. Then says who else has it.
     ///
     /// @param inferred stands before a message that only follows from the failure; may be empty
     /// @param said the sentences above, which can have the quote already
@@ -67,12 +67,14 @@ final class RunQuotes {
                 cause.or(() -> messages.stream().findFirst())
                         .filter(words -> !hangs && said.stream().noneMatch(s -> s.contains(words)))
                         .orElse("");
-        boolean verified = run.verdict().filter(v -> v.word() == Verdict.Word.VERIFIED).isPresent();
-        return new TextLine[] {
-            TextLine.plain(cause.isEmpty() || hangs ? inferred : ""),
-            new TextLine(TextLine.Mark.QUOTE, ErrorText.shortened(quote)),
-            TextLine.muted(verified ? "" : String.join(" ", run.logs().unexpectedGaps()))
-        };
+        Stream<TextLine> own =
+                Stream.of(
+                        TextLine.plain(cause.isEmpty() || hangs ? inferred : ""),
+                        new TextLine(TextLine.Mark.QUOTE, ErrorText.shortened(quote)));
+        return Stream.concat(
+                        own,
+                        SharedCause.afterVerdict(run, List.of(quote)).stream().map(TextLine::plain))
+                .toArray(TextLine[]::new);
     }
 
     List<Card> details() {

@@ -88,7 +88,7 @@ final class RunRows {
     /// In a short list only trouble moves a row.
     private static int rank(CellStatus state, int mounts) {
         return switch (state) {
-            case DOWN, FAILED -> 0;
+            case DOWN, FAILED, SUSPECTED -> 0;
             case UNKNOWN, UNCONFIRMED -> 1;
             case RELOADING -> mounts > SHORT ? 2 : 3;
             case UNVERIFIED, DONE, VERIFIED, REPORTED, WAITING, NOT_RELOADED -> 3;

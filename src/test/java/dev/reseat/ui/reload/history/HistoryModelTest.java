@@ -113,7 +113,7 @@ class HistoryModelTest {
                                 Collectors.groupingBy(
                                         run -> list.badges().of(run).word(),
                                         Collectors.counting())));
-        assertEquals(PastBadges.AT_ONCE + 2, past.reads());
+        assertEquals(PastBadges.AT_ONCE + 3, past.reads());
     }
 
     @Test

@@ -26,6 +26,7 @@ import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.state.OtherMounts;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.ui.changes.ChangedSample;
 import dev.reseat.ui.kit.card.Action;
@@ -36,6 +37,7 @@ import dev.reseat.ui.reload.model.RunSummary;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.NodeFact;
+import dev.reseat.ui.text.StatusCounts;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
@@ -737,5 +739,104 @@ public class RunCardsTest {
         actions.forEach(action -> action.run().run());
 
         assertEquals(List.of("open later"), done);
+    }
+
+    @Test
+    void theCauseComesFirstAndOnceAndWhatWasNotCheckedLast() {
+        begin(Plans.ofAuths(Pace.CAREFUL, "corp")).sent(0).done(0);
+        IntStream.of(0, 1, 2, 4).forEach(n -> runs.seen(0, n, SampleCluster.CORP_NEW));
+        runs.then(i ->
+                new ReloadEvent.Probed(
+                        i,
+                        Example.START,
+                        new ReloadEvent.CellRef(0, 3),
+                        new Probe.Down(500, "no license"),
+                        4));
+        List<DownMount> others =
+                Stream.of("a/", "b/", "c/")
+                        .map(path ->
+                                new DownMount(
+                                        new MountLocation(PAYMENTS, new MountPath(path)),
+                                        "bao-3",
+                                        "no license"))
+                        .toList();
+        List<String> untold =
+                new ArrayList<>(List.of("child namespaces: no right", "bao-4: no answer"));
+        others.forEach(d -> untold.add(OtherMounts.halfStarted(d, PAYMENTS)));
+        runs.then(i ->
+                new ReloadEvent.Surveyed(
+                        i, Example.START, 9, List.of(), untold, List.of(), others));
+        Verdict verdict = runs.closed();
+
+        String page = text(cards());
+
+        assertTrue(
+                page.startsWith(
+                        """
+                        auth/corp/ is down on bao-3
+
+                        no license
+                        Also on 3 other mounts, although they respond: a/, b/, c/.
+
+                        1.\
+                        """),
+                page);
+        assertTrue(
+                page.contains("\n\nNot checked: child namespaces: no right. More under Details."),
+                page);
+        assertEquals(page.indexOf("no license"), page.lastIndexOf("no license"), page);
+        assertEquals(
+                verdict.beside().indexOf("no license"), verdict.beside().lastIndexOf("no license"));
+    }
+
+    @Test
+    void anErrorThatNamesNoMountIsAFailureInOneColorAlsoAfterACheck() {
+        begin(Plans.sameBinary(Example.VAULT_1_20, ReloadScope.LOCAL, Pace.TOGETHER, 2)).sent(0);
+        runs.answered(0, new Answer.Failed(500, "no license", List.of()));
+        runs.seen(0, 0, Plans.OLD).seen(1, 0, Plans.OLD);
+        assertEquals(Verdict.Word.PARTIAL, runs.closed().word());
+        Card headline =
+                Card.headline(
+                        "reload-verdict",
+                        Tone.DANGER,
+                        "The reload failed, but Reseat can’t tell on which mount");
+
+        assertEquals(headline, cards().getFirst());
+        assertEquals("no license", cards().get(1).text());
+        assertEquals(List.of("docs-0/: may have failed", "docs-1/: may have failed"), rows());
+        assertEquals(CellStatus.FAILED, StatusCounts.ofNode(runs.run(), 0).together());
+        assertEquals(
+                List.of("failed", Tone.DANGER),
+                List.of(view().badge().word(), view().badge().tone()));
+
+        runs.then(i ->
+                new ReloadEvent.CheckedAgain(
+                        i,
+                        Example.START,
+                        2,
+                        List.of(),
+                        List.of(),
+                        List.of("docs-0/ may have failed")));
+        assertEquals(headline, cards().getFirst());
+    }
+
+    @Test
+    void betweenTwoNodesReseatChecksAndContinuingNamesTheNodeThatIsLeft() {
+        ClusterSnapshot cluster =
+                Plans.snapshot(Example.BAO_2_7, List.of(Example.mount("docs/", "docs", Plans.OLD)));
+        begin(Plans.atNodes(cluster, Example.threeNodes())).sent(0);
+        assertEquals("Reloading on bao-0", cards().getFirst().title());
+        runs.done(0).seen(0, 0, Plans.OLD);
+        assertEquals("Checking bao-0", cards().getFirst().title());
+
+        runs.sent(1)
+                .done(1)
+                .seen(0, 1, Plans.OLD)
+                .stopped(Cause.PERSON, "You stopped it.")
+                .closed();
+        Assessment now = Assessment.of(cluster);
+        assertEquals(
+                List.of("Continue with docs/ (bao-2 is left)…"),
+                blue(cards(situation(view(), false, true, true, now))));
     }
 }
