@@ -9,7 +9,6 @@ import dev.reseat.ui.kit.Page;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.card.CardStack;
 import dev.reseat.ui.state.DetailsTarget;
-import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountFilter;
 import java.util.Optional;
@@ -65,8 +64,9 @@ public final class BoardView extends VBox implements Page {
     }
 
     private void showStage() {
-        Optional<RunView> run = model.runProperty().get().filter(_ -> !panelInSight.getValue());
-        stage.show(run.map(stageCard::of).stream().toList(), model.names());
+        stage.show(model.runProperty().get().map(stageCard::of).stream().toList(), model.names());
+        // It keeps its room, or it would cover the card whose details the user opens.
+        stage.setVisible(stage.isManaged() && !panelInSight.getValue());
     }
 
     private void show() {

@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Synchronizes a table's columns with their model. Dragging a header moves a column, and dragging its edge resizes it.
 ///
-/// The last column takes the remaining space. If that is too little to read, or cuts texts that must stay whole, it keeps its own
-/// width and the table scrolls horizontally.
+/// The last column takes the remaining space. If that is less than its own width, the table scrolls horizontally.
 public final class TableColumns<R extends Row> {
     /// Height of a row at the default text size, in pixels. The stylesheet makes rows grow with the text.
     private static final double USUAL_ROW = 30.16;
@@ -31,9 +30,6 @@ public final class TableColumns<R extends Row> {
     private static final double TALL_ROW = 46.8;
 
     static final PseudoClass TALL = PseudoClass.getPseudoClass("tall");
-
-    /// Smallest width to which the last column shrinks, unless the user made it narrower. In pixels at the default text size.
-    private static final double READABLE = 36;
 
     private static final double SCROLL_BAR = 12;
 
@@ -253,8 +249,7 @@ public final class TableColumns<R extends Row> {
         }
         TableColumn<R, ?> last = shown.getLast();
         double own = Math.max(last.getMinWidth(), last.getPrefWidth());
-        boolean whole = letters.getValue().containsKey(Objects.requireNonNullElse(id(last), ""));
-        boolean fits = left >= (whole ? own : Math.min(own, READABLE * scale));
+        boolean fits = left >= own;
         features.setColumnWidth(last, fits ? left : own);
         applying = false;
         // a new policy recreates the header edges, including one that the user is dragging

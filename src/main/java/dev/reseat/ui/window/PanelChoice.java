@@ -14,14 +14,21 @@ final class PanelChoice {
     private final ReloadModel reload;
     private final HistoryModel history;
     private final Runnable returnKeyboard;
+    private final Runnable showPanel;
 
     /// True if the user has moved on from a result whose next steps aren't known yet.
     private boolean leaving;
 
     /// @param returnKeyboard moves the focus from the panel to the screen
+    /// @param showPanel opens the panel, which a narrow window hides
     PanelChoice(
-            WindowModel window, ReloadModel reload, HistoryModel history, Runnable returnKeyboard) {
+            WindowModel window,
+            ReloadModel reload,
+            HistoryModel history,
+            Runnable returnKeyboard,
+            Runnable showPanel) {
         this.returnKeyboard = returnKeyboard;
+        this.showPanel = showPanel;
         this.window = window;
         this.reload = reload;
         this.history = history;
@@ -59,6 +66,14 @@ final class PanelChoice {
                         || history.openedProperty().getValue().isPresent();
         if (screen == Screen.RESULTS && run) {
             window.detailsHistory().close();
+            showNextStep(screen);
+        }
+    }
+
+    /// Opens the panel beside the Results screen if the ended run leaves something to do.
+    void showNextStep(Screen screen) {
+        if (screen == Screen.RESULTS && !reload.stateProperty().get().underWay() && runStays()) {
+            showPanel.run();
         }
     }
 

@@ -38,6 +38,7 @@ final class Workspace extends StackPane {
     private final HeaderView header;
     private final Popovers popovers;
     private final ReloadFeature reload;
+    private final PanelChoice choice;
 
     /// @param width the window's width in pixels
     /// @param commands everything that the user can start by key or search
@@ -95,11 +96,17 @@ final class Workspace extends StackPane {
                 .subscribe(owner -> panel.uncover(owner, this::uncoverScreen));
         panel.addEventHandler(ActionEvent.ACTION, _ -> leaveIfEmpty());
         model.connectionProperty().addListener((_, _, _) -> leaveIfEmpty());
+        this.choice =
+                new PanelChoice(
+                        model,
+                        reload.reload(),
+                        reload.history(),
+                        this::returnKeyboard,
+                        panel::bring);
         width.subscribe(_ -> arrange());
         model.textPercentProperty().addListener((_, _, _) -> arrange());
         reload.showIn(this);
-        PanelChoice choice =
-                new PanelChoice(model, reload.reload(), reload.history(), this::returnKeyboard);
+
         work.addEventHandler(
                 KeyEvent.KEY_PRESSED,
                 e -> {
@@ -174,7 +181,11 @@ final class Workspace extends StackPane {
     private void arrange() {
         double scale = model.textPercentProperty().get() / 100.0;
         boolean narrow = width.get() < NARROW * scale;
+        boolean narrowed = narrow && !panel.isNarrow();
         panel.arrange(narrow, scale);
+        if (narrowed) {
+            choice.showNextStep(model.screenProperty().get());
+        }
         header.compact(narrow);
         if (narrow && showsItem()) {
             panel.bring();

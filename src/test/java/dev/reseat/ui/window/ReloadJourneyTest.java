@@ -165,7 +165,7 @@ class ReloadJourneyTest {
         assertTrue(stage().contains("is down on"), this::stage);
         robot.clickOn("#board-stage-evidence");
         until(() -> robot.shows("#reload-evidence-table"));
-        robot.interact(panel::toggle);
+        assertTrue(panel.shows(), "the next step is there");
         assertFalse(robot.shows("#reload-to-evidence"), "there already");
         robot.interact(() -> model.go(Screen.BOARD));
         QuickRobot.fire("#run-evidence");

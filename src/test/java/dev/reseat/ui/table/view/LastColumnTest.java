@@ -59,19 +59,18 @@ class LastColumnTest {
     }
 
     @Test
-    void itTakesWhatIsLeftWhileThatCanBeRead() {
+    void itTakesWhatIsLeft() {
         Toolkit.run(() -> {
-            assertTrue(last(shown(600)) > 300, "much");
-            RowTable<Stone> little = shown(320);
-            assertTrue(last(little) >= 36 && last(little) < 120, "little: " + last(little));
-            assertFalse(scrolls(little));
+            RowTable<Stone> table = shown(600);
+            assertTrue(last(table) > 300);
+            assertFalse(scrolls(table));
         });
     }
 
     @Test
     void whereTooLittleIsLeftItKeepsItsWidthAndTheTableScrolls() {
         Toolkit.run(() -> {
-            RowTable<Stone> table = shown(220);
+            RowTable<Stone> table = shown(320);
             assertEquals(120, last(table), 1);
             assertTrue(scrolls(table));
         });
