@@ -58,7 +58,7 @@ final class RandomWalk {
 
     private int runs;
 
-    /// The screen after the last action, and the places of its cards or rows. Empty after an action that is meant to move them.
+    /// The screen after the last action, and the places of its controls, cards or rows. Empty after an action that is meant to move them.
     private Screen screen = Screen.BOARD;
 
     private Map<Object, Bounds> places = Map.of();

@@ -37,6 +37,11 @@ import javafx.scene.text.Text;
 record WalkedWindow(App app, Scene scene) {
     private static final Pattern DOWN = Pattern.compile("(?:(\\d+) mounts are|.* is) down.*");
 
+    private static final List<String> HEADER =
+            List.of("#window-live", "#window-token-left", "#window-search", "#window-refresh");
+    private static final List<String> PLAN =
+            List.of("#reload-target", "#reload-scope", "#reload-version", "#reload-pace");
+
     enum Page {
         DETAILS,
         PLAN,
@@ -63,9 +68,9 @@ record WalkedWindow(App app, Scene scene) {
         return button.isPresent();
     }
 
-    /// Returns where the cards or rows of the screen are in the window, by their identities.
+    /// Returns where the controls and the cards or rows of the screen are in the window, by their identities.
     Map<Object, Bounds> places() {
-        Map<Object, Bounds> places = new HashMap<>();
+        Map<Object, Bounds> places = controls();
         if (find("#board-surface").isPresent()) {
             places.putAll(new BoardClicks(scene.getRoot()).places());
         }
@@ -79,6 +84,36 @@ record WalkedWindow(App app, Scene scene) {
             }
         }
         return places;
+    }
+
+    /// Returns where the controls of the header and of a plan are, by their IDs. Another selection is another plan.
+    private Map<Object, Bounds> controls() {
+        Map<Object, Bounds> places = new HashMap<>();
+        for (String id : HEADER) {
+            // the text of a pill may grow to the left
+            find(id).map(WalkedWindow::place)
+                    .ifPresent(at ->
+                            places.put(
+                                    id,
+                                    new BoundingBox(
+                                            at.getMaxX(), at.getMinY(), 0, at.getHeight())));
+        }
+        if (state() instanceof ReloadState.Planning(var plan, _)) {
+            for (String id : PLAN) {
+                // a scroll bar may take some of the width
+                find(id).map(WalkedWindow::place)
+                        .ifPresent(at ->
+                                places.put(
+                                        List.of(id, plan.choice().target()),
+                                        new BoundingBox(
+                                                at.getMinX(), at.getMinY(), 1, at.getHeight())));
+            }
+        }
+        return places;
+    }
+
+    private static Bounds place(Node control) {
+        return control.localToScene(control.getLayoutBounds());
     }
 
     Screen screen() {
