@@ -15,7 +15,10 @@ record ProgramWindow(App app, Window window) implements AutoCloseable {
     }
 
     static ProgramWindow show(Path folder, Keychain keychain, Tunnels tunnels) {
-        UserEnvironment user = OpenProgram.user(folder, Map.of(), keychain, tunnels);
+        return show(OpenProgram.user(folder, Map.of(), keychain, tunnels));
+    }
+
+    static ProgramWindow show(UserEnvironment user) {
         return Toolkit.on(() -> {
             App app = new App(user, Platform::runLater, signIn -> signIn);
             Window window = app.window(1280, 800);

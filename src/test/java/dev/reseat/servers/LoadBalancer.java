@@ -70,7 +70,7 @@ public final class LoadBalancer implements AutoCloseable {
         }
     }
 
-    private static String head(InputStream request) throws IOException {
+    static String head(InputStream request) throws IOException {
         StringBuilder head = new StringBuilder();
         while (head.indexOf("\r\n\r\n", head.length() - 4) < 0) {
             int next = request.read();
@@ -82,7 +82,7 @@ public final class LoadBalancer implements AutoCloseable {
         return head.toString();
     }
 
-    private static void passBody(InputStream request, Socket node) {
+    static void passBody(InputStream request, Socket node) {
         try (node) {
             request.transferTo(node.getOutputStream());
         } catch (IOException _) {

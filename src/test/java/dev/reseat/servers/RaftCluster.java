@@ -70,11 +70,19 @@ public final class RaftCluster implements AutoCloseable {
         return start(name, binary, "", Layout.RELAYED_TLS);
     }
 
+    /// Starts a cluster whose nodes announce names of their own, which a [SiteNetwork] resolves. Each has its own certificate.
+    public static RaftCluster named(String name, ServerBinary binary) {
+        Unshare.require();
+        return start(name, binary, "", Layout.NAMED);
+    }
+
     /// The way by which clients reach the nodes. A test's own requests always go to a plain listener.
     enum Layout {
         DIRECT,
         RELAYED,
         RELAYED_TLS,
+        /// Relays with TLS, announced under the names of a [SiteNetwork].
+        NAMED,
         BALANCED,
         /// Pods with TLS that announce closed ports.
         PODS,
@@ -84,11 +92,11 @@ public final class RaftCluster implements AutoCloseable {
         MACHINES;
 
         boolean relayed() {
-            return this == RELAYED || this == RELAYED_TLS || this == RELAYED_PODS;
+            return this == RELAYED || this == RELAYED_TLS || this == NAMED || this == RELAYED_PODS;
         }
 
         boolean tls() {
-            return this == RELAYED_TLS || this == PODS || this == MACHINES;
+            return this == RELAYED_TLS || this == NAMED || this == PODS || this == MACHINES;
         }
 
         /// Returns true if clients can't dial the nodes from this machine.
@@ -136,7 +144,7 @@ public final class RaftCluster implements AutoCloseable {
             int balancerPort,
             int index) {
         String name = "node-" + (index + 1);
-        String hostName = "vault-" + index;
+        String hostName = layout == Layout.NAMED ? name : "vault-" + index;
         int port = ports.get(2 * index);
         int entry = layout == Layout.DIRECT ? port : LoopbackPorts.one();
         URI announced =
@@ -144,17 +152,22 @@ public final class RaftCluster implements AutoCloseable {
                         switch (layout) {
                             case DIRECT, RELAYED -> "http://127.0.0.1:" + entry;
                             case RELAYED_TLS -> "https://127.0.0.1:" + entry;
+                            case NAMED -> SiteNetwork.addressOf(name);
                             case BALANCED -> "http://127.0.0.1:" + balancerPort;
                             case PODS -> "https://127.0.0.1:" + LoopbackPorts.one();
                             case RELAYED_PODS -> "http://127.0.0.1:" + LoopbackPorts.one();
                             case MACHINES ->
                                     "https://" + hostName + NodeCertificate.DOMAIN + ":" + entry;
                         });
-        int tlsPort = layout == Layout.RELAYED_TLS ? LoopbackPorts.one() : entry;
+        int tlsPort = layout.relayed() && layout.tls() ? LoopbackPorts.one() : entry;
         String listener =
                 layout.tls()
                         ? NodeConfiguration.tlsListener(
-                                NodeCertificate.pair(), tlsPort, LoopbackPorts.one())
+                                layout == Layout.NAMED
+                                        ? NodeCertificate.ownOf(name)
+                                        : NodeCertificate.pair(),
+                                tlsPort,
+                                LoopbackPorts.one())
                         : "";
         // Raft reaches only the last node through its relay, so that a pause of this process costs
         // no quorum.
@@ -185,7 +198,9 @@ public final class RaftCluster implements AutoCloseable {
                                 new TcpRelay(raftPort, clusterPort),
                                 announced)
                         : null,
-                layout.remote() ? new ServerNode.Host(hostName, announced, entry) : null);
+                layout.remote() || layout == Layout.NAMED
+                        ? new ServerNode.Host(hostName, announced, entry)
+                        : null);
     }
 
     private static RaftCluster started(ServerFolder folder, List<ServerNode> nodes) {
