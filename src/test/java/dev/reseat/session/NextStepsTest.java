@@ -254,7 +254,7 @@ class NextStepsTest {
 
         assertEquals(
                 List.of(
-                        "Make bao-1 reachable for Reseat, or accept that the result there stays unseen."),
+                        "To check each node, let Reseat send your token there. Or accept that results stay unseen."),
                 next.of(Kind.GO_BACK).getFirst().before().stream()
                         .filter(act -> act.kind() == ManualStep.Kind.REACH_NODES)
                         .map(ManualStep::text)
