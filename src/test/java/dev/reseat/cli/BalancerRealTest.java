@@ -24,6 +24,7 @@ class BalancerRealTest extends ThroughBalancer {
         PluginFile next = LabPlugins.engineWithoutSharing("v1.1.0");
         Path plugins = cluster.standbys().getLast().pluginDirectory();
         String somewhere = "a node behind " + balancer.address();
+        String cure = listsNodes ? Balancing.ACCEPT : Balancing.CURE;
         CommandUser user = user(listsNodes);
         next.steer(plugins, Steering.asBuilt().failsToSetUp("cannot open hsm.conf"));
         try {
@@ -31,14 +32,13 @@ class BalancerRealTest extends ThroughBalancer {
                     user.json(MOVE)
                             .ends(3)
                             .says("billing/ is down on " + somewhere)
-                            .says(Balancing.CURE)
+                            .says(cure)
                             .says("That can crash " + somewhere);
             assertEquals("PARTIAL", move.text("/verdict/word"));
             assertFalse(move.json().path("next").toString().contains("--node"), move::err);
             cluster.settled();
 
-            Result status =
-                    user.json("status --check").ends(3).says(somewhere).says(Balancing.CURE);
+            Result status = user.json("status --check").ends(3).says(somewhere).says(cure);
             assertTrue(
                     status.json()
                             .path("nodes")

@@ -77,7 +77,10 @@ abstract class ThroughBalancer {
             result.ends(0);
         } else {
             assertEquals("UNCONFIRMED", result.ends(3).text("/verdict/detail"), result::err);
-            result.says(Balancing.CURE);
+            result.says(
+                    result.json().path("untrustedNodes").isEmpty()
+                            ? Balancing.CURE
+                            : Balancing.ACCEPT);
         }
         assertFalse(result.err().contains("has become"), result::err);
         for (ServerNode node : cluster.nodes()) {
