@@ -122,7 +122,7 @@ record UnseenNodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
                 .filter(why -> why instanceof VaultFailure.RouteFailed || why.lacksAuthority())
                 .map(why ->
                         why.lacksAuthority()
-                                ? "Select the CA certificate that has signed those of all nodes."
+                                ? "To check every node, select your CA certificate."
                                 : why.what() + " " + why.advice())
                 .findFirst()
                 .or(() -> UnseenCure.of(plan));

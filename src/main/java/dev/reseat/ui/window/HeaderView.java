@@ -161,7 +161,10 @@ final class HeaderView extends HBox {
                         .sum();
         return always
                 + (whole ? 0 : letters(name) + letters(namespace))
-                + shown.stream().mapToDouble(part -> part.prefWidth(-1) + getSpacing()).sum();
+                + shown.stream()
+                        .mapToDouble(part ->
+                                Math.max(part.minWidth(-1), part.prefWidth(-1)) + getSpacing())
+                        .sum();
     }
 
     /// Returns the width for a few letters, beyond the minimum width.

@@ -137,7 +137,7 @@ class ServerPreviewPicturesTest {
                 new VaultFailure.Untrusted(
                         TRIED,
                         flaw,
-                        "Under Certificates, select the CA certificate that signed it, or install that CA"
+                        "Select the CA certificate that signed it, or install that CA"
                                 + " on this computer.",
                         certificate("CN=bao", "CN=Example Root", 90),
                         "",
