@@ -13,20 +13,29 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import static java.util.stream.Collectors.counting;
-import static java.util.stream.Collectors.groupingBy;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+
 import dev.reseat.app.Main;
 import dev.reseat.client.HttpCluster;
 import dev.reseat.client.http.ReadPace;
 import dev.reseat.client.send.ReloadSender;
+import dev.reseat.reload.advice.NextConnectionMove;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.adviser.ClearingReload;
+import dev.reseat.reload.adviser.MountAdvice;
+import dev.reseat.reload.adviser.NextSteps;
+import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.execute.EventRecorder;
 import dev.reseat.reload.execute.Runner;
 import dev.reseat.reload.plan.Planner;
@@ -36,6 +45,10 @@ import dev.reseat.session.Session;
 import dev.reseat.tunnel.AskPassProgram;
 import dev.reseat.tunnel.ChildProcesses;
 import dev.reseat.vault.Cluster;
+
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -47,8 +60,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 
 /// Holds the rules about which package may use which, and about what none may do.
 class ArchitectureTest {
@@ -277,6 +288,55 @@ class ArchitectureTest {
                                 target(owner(assignableTo(ReloadSender.class)))
                                         .and(target(name("send"))))
                         .because("the port refuses a change on a read-only connection"));
+    }
+
+    @Test
+    void onlyTheAdviserChoosesAStep() {
+        DescribedPredicate<JavaClass> advice =
+                belongToAnyOf(
+                        NextStep.class,
+                        NextConnectionMove.class,
+                        NextSteps.class,
+                        Recommendation.class,
+                        MountAdvice.class,
+                        ClearingReload.class);
+        holds(
+                noClasses()
+                        .that()
+                        .resideOutsideOfPackages(
+                                "dev.reseat.reload.advice", "dev.reseat.reload.adviser")
+                        .should()
+                        .accessTargetWhere(target(owner(advice)).and(target(name("<init>"))))
+                        .orShould()
+                        .accessTargetWhere(
+                                target(
+                                                owner(
+                                                        belongToAnyOf(
+                                                                NextStep.class,
+                                                                NextConnectionMove.class)))
+                                        .and(
+                                                target(
+                                                        nameMatching(
+                                                                "after|back|everywhere|heal.*|global|walking|following"))))
+                        .because("window and commands show the adviser's steps, and make up none"));
+        holds(
+                noClasses()
+                        .that()
+                        .resideInAPackage("dev.reseat.session..")
+                        .should()
+                        .accessTargetWhere(
+                                target(owner(belongToAnyOf(NextSteps.class, MountAdvice.class)))
+                                        .and(DescribedPredicate.not(target(name("after")))))
+                        .because("a session that reads advice could choose between two"));
+        holds(
+                methods()
+                        .that()
+                        .areDeclaredIn(NextSteps.class)
+                        .and()
+                        .haveRawReturnType(NextSteps.class)
+                        .should()
+                        .beStatic()
+                        .because("advice that can be turned into other advice has no last word"));
     }
 
     @Test

@@ -30,6 +30,7 @@ import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -195,6 +196,7 @@ final class ChangeWorkflow {
                 now,
                 advice ->
                         !advice.mounts().isEmpty()
+                                && advice.leadsOn()
                                 && advice.steps()
                                         .recommended()
                                         .filter(o -> o.kind() == NextStep.Kind.DUE)
@@ -241,7 +243,7 @@ final class ChangeWorkflow {
         PlanText.print(plan, options.dryRun, out);
         boolean causeStays = plan.fails() && session.trials(plan).stream().anyMatch(Trial::fails);
         if (causeStays && !options.accepted.contains(Check.Code.FAILS_ON_NODE.name())) {
-            offerWayBack(plan);
+            printAdvice(plan);
         }
         if (!options.accepted.contains(Check.Code.NEIGHBOR_CANNOT_START.name())) {
             session.along(now, plan)
@@ -302,8 +304,8 @@ final class ChangeWorkflow {
         return new Ended(begun.progress(), events);
     }
 
-    /// Prints the way back of the failed run that a blocked plan was to repair, so that `--accept` isn't the only advice.
-    private void offerWayBack(ReloadPlan repair) throws CommandFailure {
+    /// Prints the steps after the failed run that a blocked plan was to repair, so that `--accept` isn't the only advice.
+    private void printAdvice(ReloadPlan repair) throws CommandFailure {
         Optional<String> id = session.repairedRun(repair);
         if (id.isPresent()) {
             ReloadRun found = call.find(id.get()).run();
@@ -315,7 +317,7 @@ final class ChangeWorkflow {
                                 options,
                                 session,
                                 CheckedRun.of(session, failed, false))
-                        .printWayBack();
+                        .print(false);
             }
         }
     }

@@ -1,21 +1,21 @@
 package dev.reseat.cli;
 
-import dev.reseat.reload.RunId;
-import dev.reseat.reload.advice.Repair;
-import dev.reseat.reload.adviser.StateRules;
+import dev.reseat.reload.adviser.ClearingReload;
 import dev.reseat.session.Connection;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
+
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /// Adds to `status` the failed reloads that the history knows. The document also names the reload that would clear each.
 record FailureReport(Invocation call, ClusterOptions where, Connection on, Assessment now) {
@@ -31,7 +31,7 @@ record FailureReport(Invocation call, ClusterOptions where, Connection on, Asses
         for (boolean recent : List.of(true, false)) {
             byMount(recent ? now.failures().standing() : now.failures().old())
                     .forEach((mount, failures) -> {
-                        ShellCommand command = clearing(failures);
+                        ShellCommand command = command(ClearingReload.of(now, failures));
                         failures.forEach(f -> describe(listed.addObject(), f, recent, command));
                         if (!recent || !mount.namespace().equals(here)) {
                             String caveat =
@@ -53,19 +53,14 @@ record FailureReport(Invocation call, ClusterOptions where, Connection on, Asses
                                 FailedReload::mount, TreeMap::new, Collectors.toList()));
     }
 
-    /// Retries the run of a connection, because a reload of its engine would also reopen those that work.
-    private ShellCommand clearing(List<FailedReload> failures) {
-        FailedReload newest = failures.getFirst();
+    private ShellCommand command(ClearingReload reload) {
         ShellCommand command = call.command("reload");
-        if (newest.ofConnection() && Repair.retryKeepsSettings(newest, now)) {
-            command.option("--retry", RunText.id(new RunId(newest.run())));
-        } else {
-            command.option("--mount", newest.mount().path());
-        }
-        if (!newest.ofConnection()) {
-            StateRules.clearingNodes(now, failures).forEach(node -> command.option("--node", node));
-        }
-        Namespace namespace = newest.mount().namespace();
+        reload.retried()
+                .ifPresentOrElse(
+                        run -> command.option("--retry", RunText.id(run)),
+                        () -> command.option("--mount", reload.mount().path()));
+        reload.nodes().forEach(node -> command.option("--node", node));
+        Namespace namespace = reload.mount().namespace();
         where.repeatIn(
                 command, namespace.equals(now.snapshot().namespace()) ? on : on.in(namespace));
         return command;

@@ -31,6 +31,10 @@ import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
+
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -38,8 +42,6 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /// Prints the next steps as commands, the recommended one first.
 ///
@@ -147,17 +149,6 @@ record NextCommands(
                 aimAt);
     }
 
-    /// Prints the way back instead of a repair that a check has stopped. Prints nothing if there is none.
-    void printWayBack() {
-        steps().givenUp()
-                .map(advice::with)
-                .ifPresent(back ->
-                        new NextCommands(
-                                        call, approval, rehearse, pace, now, back, afterRun, detour,
-                                        aimAt)
-                                .print(false));
-    }
-
     private NextSteps steps() {
         return advice.steps();
     }
@@ -185,7 +176,8 @@ record NextCommands(
             return;
         }
         List<Next> all = new ArrayList<>(steps().offers().stream().map(this::next).toList());
-        if (steps().recommended().isEmpty()) {
+        if (steps().recommended().isEmpty()
+                && (afterRun || steps().best() instanceof Recommendation.Check)) {
             all.addFirst(
                     new Next(
                             "CHECK",
@@ -205,11 +197,11 @@ record NextCommands(
                     "For " + Plurals.some(advice.mounts().stream().map(MountPath::value).toList()));
         }
         steps().notes().forEach(out::say);
-        printFirst(all.getFirst().before(), out);
+        all.stream().filter(Next::recommended).forEach(next -> printFirst(next.before(), out));
         for (Next next : all) {
             out.say(
                     next.recommended() ? Tone.STRONG : Tone.PLAIN,
-                    (next.recommended() ? "Next: " : "Or: ") + next.purpose() + ":");
+                    lead(next, all) + next.purpose() + ":");
             next.before().stream()
                     .filter(act -> !next.recommended() && act.kind() == ManualStep.Kind.CHECK_FILES)
                     .forEach(act -> out.say("  First: " + act.text()));
@@ -234,12 +226,17 @@ record NextCommands(
         }
     }
 
+    private static String lead(Next next, List<Next> all) {
+        if (next.recommended()) {
+            return "Next: ";
+        }
+        return next.equals(all.getFirst()) ? "You can: " : "Or: ";
+    }
+
     /// Prints the command for the rest of a move that can't be sent now, so that the advice doesn't end at the check. It has no
     /// plan yet, so it lacks `--yes`.
     private void printRest(Output out) {
-        if (steps().best() instanceof Recommendation.Check
-                && steps().of(Kind.CONTINUE).isEmpty()
-                && advice.possible().stream().anyMatch(s -> s.kind() == Kind.CONTINUE)) {
+        if (advice.continuesAfterCheck()) {
             ShellCommand rest = call.withTarget(call.command("reload", "--continue", runId()));
             detour.ifPresent(way -> way.apply(rest));
             out.say("If all is well then, this plans the rest:");
@@ -308,6 +305,7 @@ record NextCommands(
             return true;
         }
         return List.of(Kind.RETRY, Kind.CONTINUE, Kind.GO_BACK).contains(step.kind())
+                && advice.possible().contains(step)
                 && run().filter(run -> !ConnectionRules.proposed(step, run)).isPresent();
     }
 

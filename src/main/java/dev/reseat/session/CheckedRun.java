@@ -3,13 +3,10 @@ package dev.reseat.session;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
-import dev.reseat.reload.advice.FollowUp;
-import dev.reseat.reload.advice.NextConnectionMove;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.RunFailures;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.adviser.Adviser;
-import dev.reseat.reload.adviser.ConnectionRules;
 import dev.reseat.reload.adviser.MountAdvice;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.Recommendation;
@@ -19,9 +16,8 @@ import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.reload.verdict.ReloadResults;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.snapshot.Assessment;
+
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /// An ended run and the cluster since, for a user who can't ask for another check.
 ///
@@ -75,33 +71,17 @@ public record CheckedRun(RunSeries series, List<ReloadEvent> check, Assessment n
         return series.last();
     }
 
-    /// Lists the steps that the user may ask for, also those that aren't offered. Their plans tell why not.
-    public List<FollowUp> possible() {
-        return Adviser.possible(now, series);
-    }
-
-    /// Lists the changes of one kind that the user may ask for.
+    /// Lists the changes of one kind that the user may ask for, also those that aren't offered. Their plans tell why not.
     public List<ReloadChoice> choices(NextStep.Kind kind, Pace pace) {
-        Optional<NextStep> reopening = ConnectionRules.reopening(run(), now.failedConnections());
-        return Stream.concat(possible().stream(), reopening.stream())
+        return Adviser.possible(now, series).stream()
                 .filter(step -> step.kind() == kind)
-                .filter(step ->
-                        step instanceof NextConnectionMove
-                                || !ConnectionRules.proposed(step, run())
-                                || reopening.equals(Optional.of(step)))
-                .distinct()
                 .map(step -> ChoiceBuilder.of(step, pace))
                 .toList();
     }
 
     /// Lists the steps to offer, with those that can't be sent now. Blocks.
     public MountAdvice advice(Session session) {
-        return new MountAdvice(
-                List.copyOf(series.paths()),
-                Optional.of(series),
-                possible(),
-                next(session),
-                List.of());
+        return MountAdvice.after(series, now, next(session));
     }
 
     /// Lists the steps to offer. Blocks.

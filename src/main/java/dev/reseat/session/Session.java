@@ -13,10 +13,12 @@ import dev.reseat.reload.advice.Repair;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.advice.SharedFiles;
 import dev.reseat.reload.adviser.Adviser;
+import dev.reseat.reload.adviser.ClusterAdvice;
 import dev.reseat.reload.adviser.MountAdvice;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.ProgramFiles;
 import dev.reseat.reload.adviser.StepPlanner;
+import dev.reseat.reload.adviser.UnfinishedMove;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.plan.Planner;
@@ -32,7 +34,6 @@ import dev.reseat.vault.Cluster;
 import dev.reseat.vault.TestRead;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
-import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
@@ -40,9 +41,11 @@ import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.wave.Wave;
+
+import org.jspecify.annotations.Nullable;
+
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,7 +59,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// One connection to one cluster, and the only way to change anything there. Every rule that makes a change safe is checked here,
 /// whether the window, the command line or a test asks. Thread-safe. Methods that talk to a server block, and say so.
@@ -68,8 +70,10 @@ public final class Session {
     private final NodeListTrust nodeList;
     private volatile @Nullable Assessment newest;
 
-    /// The answers so far, by run and nodes of its repair. They tell when a missing file has been copied.
-    private final Map<List<Object>, ProgramFiles> files = new ConcurrentHashMap<>();
+    private final StepAnswers answers;
+
+    /// The runs that the user has checked again, with that check. The journal of an ended run takes none.
+    private final Map<RunId, ReloadRun> checked = new ConcurrentHashMap<>();
 
     private volatile boolean left;
     private volatile DueMounts due = new DueMounts(Set.of(), List.of());
@@ -102,6 +106,7 @@ public final class Session {
         this.failures =
                 new StandingFailures(connection, shared.runs(), shared.clock(), shared.opened());
         this.nodeList = new NodeListTrust(connection.cluster(), shared.clock());
+        this.answers = new StepAnswers(shared.clock());
         shared.runs().connected(connection);
     }
 
@@ -640,58 +645,41 @@ public final class Session {
 
     /// Lists what can follow a series whose mounts are known as they are now. Plans each step, and sends nothing. Blocks.
     public NextSteps nextSteps(RunSeries series, Assessment read) {
-        Optional<ReloadRun> later = overtaking(series);
-        if (later.isPresent()) {
-            return NextSteps.overtakenBy(later.get());
-        }
         // The window's snapshot may be older than the end of the run.
         Assessment now = read.with(failures(read.snapshot()));
         // After a good run, the way back isn't worth a question to each node at each refresh.
+        StepPlanner planner =
+                stepPlanner(now, !series.isOneGoodRun(), connection.cluster().readOnly());
         return Adviser.advise(
-                now,
-                series,
-                stepPlanner(now, !series.isOneGoodRun(), connection.cluster().readOnly()));
+                now, series, new JournaledPast(this, shared.runs(), now, true), planner);
     }
 
-    /// Lists the steps for all that needs attention in this namespace, for a command. Sends nothing. Blocks.
+    /// Lists the steps for all that needs attention or is unfinished in this namespace, for a command. Sends nothing. Blocks.
     ///
     /// @param addressNamed as in [#mayFollow], for the commands that take these steps
     public List<MountAdvice> advice(Assessment now, boolean addressNamed) {
         // Each question would take one of a limited token's uses.
         boolean mayAsk = now.snapshot().token().known().filter(t -> t.usesLeft() > 0).isEmpty();
-        List<MountPath> paths = now.snapshot().mounts().stream().map(Mount::path).toList();
-        List<MountAdvice> all = new ArrayList<>(advice(now, paths, addressNamed, mayAsk));
-        List<String> stopped =
-                new Health(now)
-                        .nodesDown().stream()
-                                .filter(node ->
-                                        all.stream().noneMatch(a -> a.stopped().contains(node)))
-                                .toList();
-        if (!stopped.isEmpty() && tokenRefused().isEmpty()) {
-            all.add(Adviser.start(stopped));
-        }
-        return all;
+        return adviser(now, addressNamed, mayAsk)
+                .all(tokenRefused().isEmpty() ? new Health(now).nodesDown() : List.of());
     }
 
-    /// Lists the steps for those of some mounts that need attention. Asks no server, but reads the history. Blocks.
+    /// Lists the steps for some mounts. Asks no server, but reads the history, and knows what the page of a run has asked. Blocks.
     public List<MountAdvice> advice(Assessment now, List<MountPath> mounts) {
-        return advice(now, mounts, true, false);
+        return adviser(now, true, false).about(mounts);
+    }
+
+    /// Lists the moves of this namespace that are unfinished. Asks no server, but reads the history. Blocks.
+    public List<UnfinishedMove> unfinished(Assessment now) {
+        return adviser(now, true, false).unfinished();
     }
 
     /// Plans as if this connection could change the cluster, because `status` never can.
-    private List<MountAdvice> advice(
-            Assessment now, List<MountPath> among, boolean addressNamed, boolean mayAsk) {
-        List<Assessment.Assessed> mounts = Adviser.needingAttention(now, among);
-        if (mounts.isEmpty()) {
-            return List.of();
-        }
+    private ClusterAdvice adviser(Assessment now, boolean addressNamed, boolean mayAsk) {
         return new ClusterAdvice(
-                        this,
-                        shared.runs(),
-                        now,
-                        plan -> mayFollow(plan, addressNamed),
-                        broken -> stepPlanner(now, broken && mayAsk, false))
-                .about(mounts);
+                now,
+                new JournaledPast(this, shared.runs(), now, addressNamed),
+                broken -> stepPlanner(now, broken && mayAsk, false));
     }
 
     private StepPlanner stepPlanner(Assessment now, boolean asks, boolean readOnly) {
@@ -699,20 +687,20 @@ public final class Session {
             @Override
             public ReloadPlan plan(FollowUp step) {
                 ReloadChoice choice = ChoiceBuilder.of(step, ChoiceBuilder.USUAL_PACE);
-                ReloadPlan draft = draft(now, choice, shared.starts(), readOnly);
-                return asks
-                        ? ask(draft, now)
-                                .map(known -> draft(now, choice, known, readOnly))
-                                .orElse(draft)
-                        : draft;
+                ReloadPlan draft = draft(now, choice, known(choice), readOnly);
+                Optional<KnownStarts> answered = asks ? ask(draft, now) : Optional.empty();
+                answered.ifPresent(starts -> answers.keep(choice, starts));
+                return answered.map(starts -> draft(now, choice, starts, readOnly)).orElse(draft);
             }
 
             @Override
             public ProgramFiles files(ReloadRun after, ReloadPlan repair) {
-                return files.merge(
-                        List.of(after.plan().id(), repair.nodes()),
-                        ProgramFiles.of(repair, trials(repair)),
-                        ProgramFiles::then);
+                List<Trial> trials = known(repair.choice()).trials(repair, failures.known());
+                return answers.files(after, repair, trials);
+            }
+
+            private KnownStarts known(ReloadChoice choice) {
+                return answers.about(choice).orElse(shared.starts());
             }
         };
     }
@@ -747,6 +735,20 @@ public final class Session {
     ///
     /// @return the events to append; none if the run was on another cluster
     public List<ReloadEvent> checkAgain(ReloadRun run) {
-        return mayFollow(run.plan(), true) ? shared.runs().checkAgain(connection, run) : List.of();
+        if (!mayFollow(run.plan(), true)) {
+            return List.of();
+        }
+        List<ReloadEvent> check = shared.runs().checkAgain(connection, run);
+        ReloadRun after = run;
+        for (ReloadEvent event : check) {
+            after = after.after(event);
+        }
+        checked.put(run.plan().id(), after);
+        return check;
+    }
+
+    /// Returns a run of the history with its newest check in this session, so that the details know what its page does.
+    ReloadRun withCheck(ReloadRun run) {
+        return checked.getOrDefault(run.plan().id(), run);
     }
 }

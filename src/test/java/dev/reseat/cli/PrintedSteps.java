@@ -5,14 +5,36 @@ import dev.reseat.session.CheckedRun;
 import dev.reseat.session.ExitCode;
 import dev.reseat.session.Session;
 import dev.reseat.vault.address.Tunnel;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /// Prints the next steps of another's run as JSON, as if `reseat reload --yes` had carried it out. It signs in before that run, so
 /// it loses the same node and the same token.
 public final class PrintedSteps {
     private PrintedSteps() {}
+
+    /// Prints the steps of `status`, for a session that a test has opened.
+    public static int ofStatus(CommandEnvironment host, Session session) {
+        Output output = new Output(host, true);
+        try (Invocation call = new Invocation(host, output, null)) {
+            NextCommands.printAll(call, new ClusterOptions(), session, session.read(), _ -> true);
+            return output.end("reseat-status/1", ExitCode.DONE);
+        }
+    }
+
+    /// Prints the steps after a run, for a session that a test has opened.
+    public static int ofRun(CommandEnvironment host, Session session, CheckedRun after) {
+        Output output = new Output(host, true);
+        try (Invocation call = new Invocation(host, output, null)) {
+            output.document().putArray("next");
+            NextCommands.of(call, new ClusterOptions(), new ApprovalOptions(), session, after)
+                    .print(CheckedRun.done(after.run()));
+            return output.end(ReportSaver.FORMAT, ExitCode.DONE);
+        }
+    }
 
     /// Returns the exit code.
     ///

@@ -9,7 +9,9 @@ import dev.reseat.reload.Stop;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.Ledger;
 import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.execute.CheckAgain;
 import dev.reseat.reload.plan.PluginChange;
+import dev.reseat.reload.rehearsal.ProgramRow;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
@@ -25,6 +27,9 @@ import dev.reseat.vault.address.Site;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.PluginBuild;
+
+import org.jspecify.annotations.Nullable;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,7 +40,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /// Runs whose events a test adds one by one. Nothing is sent.
 public final class FakeRuns implements Runs {
@@ -52,6 +56,7 @@ public final class FakeRuns implements Runs {
     private volatile List<ReloadRun> past = List.of();
     private Optional<RunHistory> history = Optional.empty();
     private boolean recording;
+    private Optional<FakeClock> living = Optional.empty();
     private RehearsalResult rows = RehearsalResult.NONE;
 
     private FakeRuns(String refusal) {
@@ -170,10 +175,20 @@ public final class FakeRuns implements Runs {
         return this;
     }
 
-    /// Finds that everything answers.
+    /// Lets checks and questions about programs go to the connection's cluster.
+    public FakeRuns asking(FakeClock clock) {
+        living = Optional.of(clock);
+        return this;
+    }
+
+    /// Finds that everything answers, unless it is [#asking].
     @Override
     public List<ReloadEvent> checkAgain(Connection on, ReloadRun run) {
         asked.add("check");
+        if (living.isPresent()) {
+            return CheckAgain.of(
+                    run, memory.open(), on.cluster(), living.get(), living.get().threads());
+        }
         return List.of(
                 new ReloadEvent.CheckedAgain(
                         run.last() + 1, now, 1, List.of(), List.of(), List.of()));
@@ -182,7 +197,9 @@ public final class FakeRuns implements Runs {
     @Override
     public RehearsalResult askNodes(Connection on, ReloadPlan plan, List<PluginChange> builds) {
         nodesAsked++;
-        return rows;
+        return living.isPresent()
+                ? ProgramRow.ofAll(on.cluster(), plan, builds, Runnable::run)
+                : rows;
     }
 
     /// Returns how often the nodes were asked for programs.

@@ -16,6 +16,7 @@ import dev.reseat.vault.answer.ReloadStatus;
 import dev.reseat.vault.answer.ReloadStatus.Report;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
@@ -24,12 +25,15 @@ import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginProgram;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.snapshot.Replication;
 import dev.reseat.vault.snapshot.TokenFacts;
 import dev.reseat.vault.traits.ServerTraits;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,6 +56,8 @@ public final class LivingCluster extends PartialCluster {
     public static final Answer REDIRECT =
             new Answer.Refused(
                     307, "https://bao-0.example.com:8200", "the server pointed elsewhere");
+
+    public static final MountPath ENGINE = new MountPath("db/");
 
     private static final Duration PROBE_LIMIT = Duration.ofSeconds(10);
 
@@ -93,6 +99,11 @@ public final class LivingCluster extends PartialCluster {
     private boolean datesNodes;
     private List<Report> reports = List.of();
     private int silentProbes;
+    private boolean writing;
+    private boolean electing;
+    private final Set<String> crashedOn = new HashSet<>();
+    private final Map<String, DatabaseConnection> connections = new TreeMap<>();
+    private String pin = "";
 
     public LivingCluster(ServerTraits traits, int mounts, FakeClock clock) {
         this.traits = traits;
@@ -135,6 +146,77 @@ public final class LivingCluster extends PartialCluster {
         crashing = true;
     }
 
+    /// Lets clients write or pause. While they write, a standby that has crashed does so again at each start with its cause.
+    public synchronized void clientsWrite(boolean now) {
+        writing = now;
+    }
+
+    /// Ends the active node's process. No list of nodes can be read until [#elect()].
+    public synchronized void killLeader() {
+        stop(active);
+        electing = true;
+    }
+
+    /// Makes a running node active, if none is.
+    public synchronized boolean elect() {
+        boolean was = electing;
+        electing = false;
+        if (was) {
+            String next =
+                    nodes().stream()
+                            .map(Node::name)
+                            .filter(n -> !troubles.containsKey(n))
+                            .findFirst()
+                            .orElseThrow();
+            if (traits.othersRunPlugins()) {
+                active = next;
+            } else {
+                lead(next);
+            }
+        }
+        return was;
+    }
+
+    /// Adds the engine `db/`, whose connections run [Plans#OLD] of the plugin `pg`. That is pinned, if the server can pin.
+    public synchronized void addConnections(String... names) {
+        pin = traits.pins() ? Plans.OLD.version() : "";
+        Stream.of(names).forEach(name -> open(name, Plans.OLD.version(), true));
+    }
+
+    private void open(String name, String version, boolean works) {
+        connections.put(
+                name,
+                new DatabaseConnection(
+                        ENGINE, name, "pg", pin.isEmpty() ? version : "", works ? version : ""));
+    }
+
+    /// Returns true if a standby has crashed, and doesn't run again yet.
+    public synchronized boolean hasCrashedNode() {
+        return !crashedOn.isEmpty();
+    }
+
+    /// Lists the versions that the mounts are set to.
+    public synchronized Set<String> versions() {
+        return Set.copyOf(set.values());
+    }
+
+    /// Lists the mounts that don't do their job on a running node, as `bao-1 docs-0/`, and the connections that are closed.
+    public synchronized List<String> broken() {
+        List<String> broken = new ArrayList<>();
+        for (Node node : nodes()) {
+            if (!troubles.containsKey(node.name())
+                    && (node.active() || traits.othersRunPlugins())) {
+                set.keySet().stream()
+                        .filter(mount -> !works(node.name(), mount))
+                        .forEach(mount -> broken.add(node.name() + " " + mount));
+            }
+        }
+        connections.values().stream()
+                .filter(c -> "".equals(c.running()))
+                .forEach(c -> broken.add(c.label()));
+        return broken;
+    }
+
     /// Makes the next node active at a step-down. Otherwise the active one stays.
     public synchronized void handOver() {
         handsOver = true;
@@ -155,8 +237,9 @@ public final class LivingCluster extends PartialCluster {
         catalog.removeIf(row -> row.build().equals(build));
     }
 
-    /// Brings back both versions of the catalog.
+    /// Brings back both versions of the catalog, and the old program.
     public synchronized void registerAll() {
+        withoutOld.clear();
         catalog.clear();
         catalog.addAll(Plans.ROWS);
     }
@@ -208,7 +291,7 @@ public final class LivingCluster extends PartialCluster {
         return this;
     }
 
-    /// Gives each list of nodes in a snapshot the time of the clock.
+    /// Gives each snapshot and its list of nodes the time of the clock.
     public synchronized LivingCluster datingNodes() {
         datesNodes = true;
         return this;
@@ -222,6 +305,11 @@ public final class LivingCluster extends PartialCluster {
 
     /// Starts a node again, and with it every mount as it is set.
     public synchronized void bringBack(String node) {
+        boolean fails = program(node, Plans.NEW) != Program.WORKS && crashedOn.contains(node);
+        if (fails && writing) {
+            return;
+        }
+        crashedOn.remove(node);
         troubles.remove(node);
         unlisted.remove(node);
         unsaved.removeIf(place -> place.startsWith(node));
@@ -298,12 +386,78 @@ public final class LivingCluster extends PartialCluster {
                 Example.snapshot(traits, mounts, List.copyOf(catalog))
                         .withNodes(Example.known(nodes()));
         if (datesNodes) {
-            read = read.withNodes(new Part.Known<>(nodes(), clock.now()));
+            read =
+                    new ClusterSnapshot(
+                            traits,
+                            read.clusterName(),
+                            read.namespace(),
+                            read.catalog(),
+                            read.secrets(),
+                            read.auths(),
+                            new Part.Known<>(nodes(), clock.now()),
+                            read.token(),
+                            read.rights(),
+                            read.raft(),
+                            read.databases(),
+                            read.everywhere(),
+                            read.replication(),
+                            clock.now());
+        }
+        if (!connections.isEmpty()) {
+            read = withDatabase(read);
+        }
+        if (electing) {
+            read = read.withNodes(new Part.Unreadable<>(Example.refused()));
         }
         if (reporting) {
             read = read.withReplication(Example.known(new Replication(List.of(), List.of())));
         }
         return listsEachNode ? read.withExternal(new Part.Known<>(rows(), clock.now())) : read;
+    }
+
+    private ClusterSnapshot withDatabase(ClusterSnapshot read) {
+        List<Mount> mounts = new ArrayList<>(read.mounts());
+        mounts.addFirst(Example.mount(ENGINE.value(), Databases.ENGINE, Example.builtin()));
+        List<Plugin> rows = new ArrayList<>(catalog);
+        catalog.forEach(
+                row -> rows.add(new Plugin(PluginType.DATABASE, "pg", row.build(), false, "")));
+        rows.add(Example.row(ENGINE.value(), Databases.ENGINE, Example.builtin()));
+        List<Catalog.Pin> pins =
+                pin.isEmpty()
+                        ? List.of()
+                        : List.of(new Catalog.Pin(PluginType.DATABASE, "pg", pin));
+        return read.withSecrets(Example.known(mounts))
+                .withCatalog(Example.known(new Catalog(rows, pins)))
+                .withDatabases(
+                        new Part.Known<>(
+                                new Databases(List.copyOf(connections.values()), List.of(), false),
+                                clock.now()));
+    }
+
+    /// Moves the pin, or opens a connection again. Without a pin, a connection that can't open keeps its version.
+    private Answer sendToDatabase(PlannedRequest request) {
+        String named = request.body().replaceAll(".*\"(v[\\d.]+)\".*", "$1");
+        if (request.path().contains("/pins/")) {
+            pin = named;
+            return RecordedCalls.DONE;
+        }
+        String name = request.path().substring(request.path().lastIndexOf('/') + 1);
+        String version = pin.isEmpty() ? named : pin;
+        boolean works = program(active, Example.build(version)) == Program.WORKS;
+        if (works || !pin.isEmpty()) {
+            open(name, version, works);
+        }
+        if (works) {
+            return RecordedCalls.DONE;
+        }
+        failedReloads.add(active + " " + version);
+        return new Answer.Failed(500, "unable to create database instance", List.of());
+    }
+
+    @Override
+    public synchronized Part<DatabaseConnection> readConnection(
+            NodeAddress node, MountPath engine, String name) {
+        return withToken(Objects.requireNonNull(connections.get(name)));
     }
 
     private ExternalMounts rows() {
@@ -414,7 +568,10 @@ public final class LivingCluster extends PartialCluster {
         if (answer != null) {
             return answer;
         }
-        answer = RecordedCalls.DONE;
+        answer =
+                request.path().matches("/v1/(db/|sys/plugins/pins/database/).*")
+                        ? sendToDatabase(request)
+                        : RecordedCalls.DONE;
         if (handsOver && request.path().endsWith("step-down")) {
             lead(active.equals("bao-0") ? "bao-1" : "bao-0");
         }
@@ -454,6 +611,7 @@ public final class LivingCluster extends PartialCluster {
     private void failed(String node, String version) {
         failedReloads.add(node + " " + version);
         if (crashing && !node.equals(active)) {
+            crashedOn.add(node);
             stop(node);
         }
     }
@@ -501,7 +659,7 @@ public final class LivingCluster extends PartialCluster {
 
     @Override
     public synchronized Part<List<Node>> readNodes() {
-        return withToken(nodes());
+        return electing ? new Part.Unreadable<>(Example.refused()) : withToken(nodes());
     }
 
     @Override
@@ -516,8 +674,8 @@ public final class LivingCluster extends PartialCluster {
     }
 
     @Override
-    public ExternalMounts readExternalMounts() {
-        return ExternalMounts.NONE;
+    public synchronized ExternalMounts readExternalMounts() {
+        return listsEachNode ? rows() : ExternalMounts.NONE;
     }
 
     @Override
@@ -525,10 +683,23 @@ public final class LivingCluster extends PartialCluster {
         return Example.known(new ReloadStatus(reports));
     }
 
+    /// Only OpenBao from 2.7 tells that a program is missing.
     @Override
-    public Part<PluginProgram> readProgram(
+    public synchronized Part<PluginProgram> readProgram(
             NodeAddress node, PluginType type, String plugin, String version) {
-        return Example.denied("sudo on sys/plugins/catalog");
+        PluginBuild build = Example.build(version);
+        if (troubles.containsKey(name(node))) {
+            return new Part.Unreadable<>(Example.refused());
+        }
+        if (traits.hazards().failureRestartsNode()
+                && program(name(node), build) == Program.MISSING) {
+            return new Part.Unreadable<>(
+                    new VaultFailure.Rejected(
+                            Example.tried(),
+                            500,
+                            "lstat /plugins/docs: no such file or directory"));
+        }
+        return withToken(Example.program("docs-" + version, List.of(), build.sha256()));
     }
 
     @Override

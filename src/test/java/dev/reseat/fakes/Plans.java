@@ -14,6 +14,7 @@ import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.adviser.Adviser;
 import dev.reseat.reload.adviser.MountAdvice;
 import dev.reseat.reload.adviser.NextSteps;
+import dev.reseat.reload.adviser.PastRuns;
 import dev.reseat.reload.plan.Planner;
 import dev.reseat.session.ChoiceBuilder;
 import dev.reseat.vault.address.NodeAddress;
@@ -27,13 +28,15 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.ServerTraits;
+
+import org.jspecify.annotations.Nullable;
+
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Creates plans with the real planner.
 public final class Plans {
@@ -68,7 +71,10 @@ public final class Plans {
 
     public static NextSteps after(RunSeries series, Assessment now) {
         return Adviser.advise(
-                now, series, step -> of(now.snapshot(), ChoiceBuilder.of(step, Pace.CAREFUL)));
+                now,
+                series,
+                PastRuns.NONE,
+                step -> of(now.snapshot(), ChoiceBuilder.of(step, Pace.CAREFUL)));
     }
 
     /// Advises on mounts that no run explains.

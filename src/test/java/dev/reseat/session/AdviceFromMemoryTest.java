@@ -26,15 +26,17 @@ import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.NodeRole;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// The next steps and `status` agree about what is left to repair.
 class AdviceFromMemoryTest {
@@ -206,7 +208,7 @@ class AdviceFromMemoryTest {
         NextSteps next = next(retreat(RecordedCalls.LOST));
 
         assertEquals(new Recommendation.Check(), next.best());
-        assertEquals(Optional.empty(), next.givenUp());
+
         assertEquals(1, next.of(NextStep.Kind.GO_BACK).size(), "the user may still choose it");
         assertTrue(
                 next.notes()

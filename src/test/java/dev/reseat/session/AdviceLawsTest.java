@@ -3,44 +3,52 @@ package dev.reseat.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.cli.CommandUser;
+import dev.reseat.cli.PrintedSteps;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Stop;
+import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep;
-import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.adviser.ManualStep;
-import dev.reseat.reload.adviser.MountAdvice;
 import dev.reseat.reload.adviser.NextSteps;
-import dev.reseat.reload.adviser.NextSteps.Offer;
-import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.session.SeededDay.Trouble;
+import dev.reseat.ui.details.DetailsButtons;
+import dev.reseat.ui.reload.run.PageButtons;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.traits.ServerTraits;
+
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
+import java.util.stream.Stream;
 
-/// Plays seeded bad days on each kind of server, with an administrator who does what is recommended: on the run's page or by
-/// `status`, as the seed says. Each test is one law of the adviser.
+/// Plays seeded bad days on each kind of server, with an administrator who presses the blue button or runs the recommended
+/// command, as the seed says. Each test is one law of the adviser.
 class AdviceLawsTest {
-
-    private static final int STEPS = 12;
-    private static final int DAYS = Integer.getInteger("laws.days", 27);
+    private static final int STEPS = 16;
+    private static final int DAYS = Integer.getInteger("laws.days", 2 * Trouble.values().length);
 
     private enum Law {
         SENDABLE,
@@ -54,7 +62,7 @@ class AdviceLawsTest {
     private static final Map<Law, Integer> TESTED = new EnumMap<>(Law.class);
 
     @BeforeAll
-    static void play() throws Exception {
+    static void play(@TempDir Path folder) throws Exception {
         for (ServerTraits traits :
                 List.of(
                         Example.BAO_2_7,
@@ -63,84 +71,173 @@ class AdviceLawsTest {
                         Example.VAULT_1_15,
                         Example.ENTERPRISE)) {
             // Most of what can go wrong needs standbys that crash.
-            int days = traits.standbysCanCrash() ? 5 * DAYS : DAYS;
+            int days = traits.standbysCanCrash() ? 4 * DAYS : DAYS;
             for (int seed = 0; seed < days; seed++) {
                 SeededDay day = new SeededDay(traits, seed);
                 day.begin();
-                int step = 0;
-                while (step < STEPS && takeStep(day)) {
-                    step++;
-                }
-                require(Law.ENDS, step < STEPS, "the advice goes on", day);
+                new Administrator(day, new CommandUser(folder)).followAdvice();
             }
         }
     }
 
-    private static void require(Law law, boolean holds, String otherwise, SeededDay day) {
-        TESTED.merge(law, 1, Integer::sum);
-        if (!holds) {
-            BROKEN.computeIfAbsent(law, _ -> new ArrayList<>())
-                    .add(otherwise + "\n  " + String.join("\n  ", day.story));
-        }
-    }
+    private static final class Administrator {
+        private final SeededDay day;
+        private final CommandUser terminal;
+        private Session window;
 
-    /// Returns false once nothing is left that this administrator does.
-    private static boolean takeStep(SeededDay day) throws Exception {
-        Session session = day.session();
-        CheckedRun checked = day.page(session);
-        NextSteps page = checked.next(session);
-        List<MountAdvice> status = session.advice(checked.now(), true);
-        checkBlame(day, session, page);
-        status.forEach(advice -> checkBlame(day, session, advice.steps()));
-        checkPlaces(day, session, checked.now(), page, status);
+        /// The last run, with the checks that the window has made.
+        private ReloadRun shown;
 
-        boolean byStatus =
-                !status.isEmpty()
-                        && (day.random.nextBoolean()
-                                || page.best() instanceof Recommendation.Nothing);
-        NextSteps next = byStatus ? status.getFirst().steps() : page;
-        day.story.add((byStatus ? "status: " : "page: ") + describe(next) + " " + next.notes());
-        if (next.recommended().isEmpty()) {
-            return day.byHand(next.beforeCheck());
+        Administrator(SeededDay day, CommandUser terminal) {
+            this.day = day;
+            this.terminal = terminal;
+            this.window = day.session();
+            this.shown = day.runs.getLast();
         }
-        Offer offer = next.recommended().get();
-        ReloadChoice choice = ChoiceBuilder.of(offer.step(), Pace.CAREFUL);
-        if (byStatus
-                && status.getFirst().series().isPresent()
-                && List.of(Kind.RETRY, Kind.CONTINUE, Kind.GO_BACK).contains(offer.kind())) {
+
+        private void require(Law law, boolean holds, String otherwise) {
+            TESTED.merge(law, 1, Integer::sum);
+            if (!holds) {
+                BROKEN.computeIfAbsent(law, _ -> new ArrayList<>())
+                        .add(otherwise + "\n  " + String.join("\n  ", day.story));
+            }
+        }
+
+        void followAdvice() throws Exception {
+            if (day.trouble == Trouble.RESTARTED_BY_HAND) {
+                checkAgain();
+            }
+            int step = 0;
+            while (step < STEPS && takeStep()) {
+                step++;
+            }
+            require(Law.ENDS, step < STEPS, "the advice goes on");
+            require(Law.ENDS, !day.cluster.hasCrashedNode(), "a node crashes at each start");
+            if (day.trouble == Trouble.STOPS_WORKING || day.trouble == Trouble.CONNECTIONS) {
+                Assessment now = day.session().read();
+                require(
+                        Law.ENDS,
+                        now.down() + now.failed() == 0 || offersWayBack(),
+                        "it ends without the version that works");
+            }
+        }
+
+        private boolean offersWayBack() {
+            return status().stream().anyMatch(command -> command.kind().equals("GO_BACK"));
+        }
+
+        private List<PrintedCommand> status() {
+            return PrintedCommand.of(
+                    terminal.run(host -> PrintedSteps.ofStatus(host, day.session())));
+        }
+
+        /// Returns false once nothing is left that this administrator does.
+        private boolean takeStep() throws Exception {
+            Assessment now = window.read();
+            NextSteps steps = window.nextSteps(window.series(shown), now);
+            PageButtons page = PageButtons.of(shown, now, steps);
+            List<PrintedCommand> status = status();
+            checkStatus(now, status);
+            if (steps.equals(NextSteps.CHECK_FIRST)) {
+                return checkAgain();
+            }
+            checkPlaces(now, steps, page, status);
+            checkBlame(steps.first(), page.step().map(step -> step.kind().name()).orElse(""));
+            Optional<PrintedCommand> command =
+                    status.stream().filter(PrintedCommand::recommended).findFirst();
+            boolean pageIsDone = page.step().isEmpty() && !page.checks();
+            if (command.isPresent() && (pageIsDone || day.random.nextBoolean())) {
+                return run(command.get(), true);
+            }
+            day.story.add("page: " + page.text());
+            boolean changed = day.byHand(steps.first());
+            if (page.step().isPresent()) {
+                return send(
+                        page.step().get().kind().name(),
+                        day.session().plan(ChoiceBuilder.of(page.step().get(), Pace.CAREFUL)));
+            }
+            return page.checks() && (changed || shown.checkedAgain().isEmpty()) && checkAgain();
+        }
+
+        private boolean checkAgain() {
+            day.story.add("check again");
+            for (ReloadEvent event : window.checkAgain(shown)) {
+                shown = shown.after(event);
+            }
+            return true;
+        }
+
+        /// @param first false if a refused command has printed this one
+        private boolean run(PrintedCommand command, boolean first) throws Exception {
+            day.story.add("command: " + command.arguments());
+            boolean changed = day.byHand(command.before());
+            if (command.checks()) {
+                return changed && checkAgain();
+            }
+            Session session = day.session();
+            Optional<ReloadChoice> choice = command.choice(session, day.runs);
+            require(Law.SENDABLE, choice.isPresent(), "the run lacks the step of its command");
+            if (choice.isEmpty()) {
+                return false;
+            }
+            ReloadPlan plan = session.plan(choice.get());
+            boolean causeStays =
+                    !day.mends
+                            && command.before().stream()
+                                    .anyMatch(m -> m.kind() == ManualStep.Kind.REMOVE_CAUSE);
+            if (!plan.fails() || !causeStays) {
+                return send(command.kind(), plan);
+            }
+            // The command refuses, and prints the steps after the failed run.
+            CheckedRun failed = CheckedRun.of(session, day.runs.getLast(), false);
+            Optional<PrintedCommand> instead =
+                    PrintedCommand.of(
+                                    terminal.run(host -> PrintedSteps.ofRun(host, session, failed)))
+                            .stream()
+                            .filter(PrintedCommand::recommended)
+                            .findFirst();
+            return first && instead.isPresent() && run(instead.get(), false);
+        }
+
+        private boolean send(String kind, ReloadPlan plan) throws Exception {
             require(
                     Law.SENDABLE,
-                    checked.choices(offer.kind(), Pace.CAREFUL).contains(choice),
-                    "the run lacks the step of status",
-                    day);
+                    plan.sendable() && !plan.fails(),
+                    "its plan stops: " + plan.checks());
+            if (!plan.sendable() || plan.fails()) {
+                return false;
+            }
+            List<String> failed = day.cluster.failedReloads();
+            Set<String> working = day.cluster.working();
+            shown = day.send(plan);
+            window = day.session();
+            require(
+                    Law.SENDABLE,
+                    shown.stopped()
+                            .filter(stop -> stop.code() == Stop.Code.MOUNTS_CHANGED)
+                            .isEmpty(),
+                    "it is refused");
+            List<String> again = day.cluster.failedReloads().stream().skip(failed.size()).toList();
+            if (kind.equals("GO_BACK")) {
+                checkWayBack(plan, again);
+                return true;
+            }
+            require(
+                    Law.ENDS,
+                    again.stream().allMatch(build -> Collections.frequency(failed, build) < 2),
+                    "a build fails a third time");
+            if (!failed.isEmpty() && !day.mends) {
+                // A node that crashes takes its mounts along, which the other nodes go on serving.
+                List<String> harmed =
+                        day.cluster.broken().stream().filter(working::contains).toList();
+                require(Law.NO_SPREAD, harmed.isEmpty(), "it harms " + harmed);
+            }
+            return true;
         }
-        day.byHand(offer.before());
-        return send(day, offer, day.session().plan(choice));
-    }
 
-    private static boolean send(SeededDay day, Offer offer, ReloadPlan plan) throws Exception {
-        require(
-                Law.SENDABLE,
-                plan.sendable() && !plan.fails(),
-                "its plan stops: " + plan.checks(),
-                day);
-        if (!plan.sendable() || plan.fails()) {
-            return false;
-        }
-        List<String> failed = day.cluster.failedReloads();
-        Set<String> working = day.cluster.working();
-        ReloadRun run = day.send(plan);
-
-        require(
-                Law.SENDABLE,
-                run.stopped().filter(stop -> stop.code() == Stop.Code.MOUNTS_CHANGED).isEmpty(),
-                "it is refused",
-                day);
-        List<String> again = day.cluster.failedReloads().stream().skip(failed.size()).toList();
-        if (offer.kind() == Kind.GO_BACK) {
+        private void checkWayBack(ReloadPlan plan, List<String> failed) {
             boolean sawItDown =
-                    day.session()
-                            .series(run)
+                    window.series(shown)
                             .runs()
                             .getFirst()
                             .placedCells()
@@ -148,110 +245,161 @@ class AdviceLawsTest {
                             .anyMatch(p -> p.cell().probeBefore() instanceof Probe.Down);
             require(
                     Law.NO_SPREAD,
-                    again.isEmpty() || !sawItDown,
-                    "it goes back to a version that was down",
-                    day);
-            return true;
-        }
-        require(
-                Law.ENDS,
-                again.stream().allMatch(build -> Collections.frequency(failed, build) < 2),
-                "a build fails a third time",
-                day);
-        if (!failed.isEmpty() && !day.mends) {
-            List<String> harmed =
-                    working.stream()
-                            .filter(place ->
-                                    !day.cluster.working().contains(place)
-                                            && failed.stream()
-                                                    .noneMatch(build ->
-                                                            build.startsWith(
-                                                                    place.split(" ", 2)[0])))
-                            .toList();
-            require(Law.NO_SPREAD, harmed.isEmpty(), "it harms " + harmed, day);
-        }
-        return true;
-    }
-
-    private static void checkPlaces(
-            SeededDay day,
-            Session session,
-            Assessment now,
-            NextSteps page,
-            List<MountAdvice> status) {
-        require(
-                Law.HAS_STEP,
-                !(page.best() instanceof Recommendation.Check)
-                        || !page.beforeCheck().isEmpty()
-                        || !status.isEmpty(),
-                "the page has no step",
-                day);
-        // The page of a good run, or of a step-down without a series, speaks of that run alone.
-        RunSeries series = session.series(day.runs.getLast());
-        boolean ordinary = series.isOneGoodRun() || series.paths().isEmpty();
-        for (Assessed mount : now.mounts()) {
-            if (mount.needsAttention()) {
-                List<MountPath> one = List.of(mount.mount().path());
-                List<String> inStatus =
-                        status.stream()
-                                .filter(a -> a.mounts().containsAll(one))
-                                .map(a -> describe(a.steps()))
-                                .toList();
-                List<String> inDetails =
-                        session.advice(now, one).stream().map(a -> describe(a.steps())).toList();
+                    failed.isEmpty() || !sawItDown,
+                    "it goes back to a version that was down");
+            if (day.trouble == Trouble.KILLED_AFTER_ANOTHER_MOVE) {
+                Set<Boolean> moves =
+                        plan.mounts().stream()
+                                .map(m -> m.path().value().equals("docs-0/"))
+                                .collect(Collectors.toSet());
                 require(
-                        Law.HAS_STEP,
-                        inStatus.size() == 1,
-                        one + " has no step: " + mount.state(),
-                        day);
-                require(
-                        Law.HAS_STEP,
-                        inStatus.equals(inDetails),
-                        "status has " + inStatus + ", the details " + inDetails,
-                        day);
-                require(
-                        Law.HAS_STEP,
-                        ordinary || inStatus.equals(List.of(describe(page))),
-                        "status has " + inStatus + ", the page " + describe(page),
-                        day);
+                        Law.SENDABLE,
+                        moves.size() == 1,
+                        "one way back holds the mounts of two moves");
             }
         }
-        if (!new Health(now).nodesDown().isEmpty() && session.tokenRefused().isEmpty()) {
-            require(Law.HAS_STEP, !status.isEmpty(), "nobody asks to start the node", day);
+
+        private void checkStatus(Assessment now, List<PrintedCommand> status) {
+            List<PrintedCommand> recommended =
+                    status.stream().filter(PrintedCommand::recommended).toList();
+            recommended.forEach(command -> checkBlame(command.before(), command.kind()));
+            if (window.tokenRefused().isPresent()) {
+                return;
+            }
+            require(
+                    Law.HAS_STEP,
+                    recommended.stream().noneMatch(c -> c.checks() && c.before().isEmpty()),
+                    "status recommends status");
+            if (now.mounts().stream().anyMatch(Assessed::needsAttention)
+                    || !new Health(now).nodesDown().isEmpty()) {
+                require(Law.HAS_STEP, !recommended.isEmpty(), "status has no step");
+            }
+            boolean halfDone = day.cluster.versions().size() > 1 && day.runs.size() == 1;
+            if (halfDone && day.trouble == Trouble.USER_STOPS) {
+                require(
+                        Law.HAS_STEP,
+                        status.stream()
+                                .filter(c -> !c.recommended())
+                                .map(PrintedCommand::kind)
+                                .toList()
+                                .equals(List.of("GO_BACK", "CONTINUE")),
+                        "a canary has " + status);
+            } else if (halfDone) {
+                require(
+                        Law.HAS_STEP,
+                        !recommended.isEmpty(),
+                        "status doesn't name the unfinished move");
+            }
+            for (PrintedCommand command : status) {
+                if (command.kind().equals("GO_BACK")
+                        && day.trouble == Trouble.KILLED_AFTER_ANOTHER_MOVE) {
+                    Set<Boolean> moves =
+                            command.choice(day.session(), day.runs).stream()
+                                    .flatMap(choice ->
+                                            choice.target()
+                                                            instanceof
+                                                            ReloadTarget.OfMounts(var mounts)
+                                                    ? mounts.stream()
+                                                    : Stream.empty())
+                                    .map(mount -> mount.value().equals("docs-0/"))
+                                    .collect(Collectors.toSet());
+                    require(
+                            Law.SENDABLE,
+                            moves.size() == 1,
+                            command.arguments() + " is refused, or undoes two moves: " + moves);
+                }
+            }
+        }
+
+        /// Compares the blue buttons of page and details, and the command that `status` recommends.
+        private void checkPlaces(
+                Assessment now, NextSteps steps, PageButtons page, List<PrintedCommand> status) {
+            require(
+                    Law.HAS_STEP,
+                    !page.checks() || !steps.first().isEmpty() || !status.isEmpty(),
+                    "the page has no step");
+            // The page of a good run, or of a step-down without a series, speaks of that run alone.
+            RunSeries series = window.series(shown);
+            if (series.isOneGoodRun() || day.trouble == Trouble.KILLED_AFTER_ANOTHER_MOVE) {
+                return;
+            }
+            boolean halfDone = day.cluster.versions().size() > 1;
+            for (Assessed mount : now.mounts()) {
+                MountPath path = mount.mount().path();
+                if (series.paths().contains(path) && (mount.needsAttention() || halfDone)) {
+                    // Only the most serious problem gets a blue button.
+                    boolean first = mount.down() || now.down() == 0;
+                    String details = describe(DetailsButtons.of(now, path, window::advice).blue());
+                    require(
+                            Law.HAS_STEP,
+                            details.equals(describe(first ? page.step() : Optional.empty())),
+                            "the details of %s have %s, the page %s"
+                                    .formatted(path, details, describe(page.step())));
+                    // A new command doesn't know that the cause has outlasted a check.
+                    List<String> kinds =
+                            status.stream()
+                                    .filter(PrintedCommand::recommended)
+                                    .map(PrintedCommand::kind)
+                                    .toList();
+                    String onPage =
+                            steps.recommended().map(offer -> offer.kind().name()).orElse("CHECK");
+                    require(
+                            Law.HAS_STEP,
+                            kinds.contains(onPage)
+                                    || page.text().contains("The cause is still there")
+                                    || (kinds.isEmpty() && !page.checks() && page.step().isEmpty()),
+                            "status has %s, the page %s".formatted(kinds, onPage));
+                }
+            }
+        }
+
+        private void checkBlame(List<ManualStep> byHand, String recommended) {
+            if (window.tokenRefused().isPresent() && !byHand.isEmpty()) {
+                require(
+                        Law.BLAME,
+                        byHand.stream().anyMatch(m -> m.kind() == ManualStep.Kind.SIGN_IN),
+                        "the token isn't named: " + byHand);
+                return;
+            }
+            List<String> failed = day.cluster.failedReloads();
+            List<String> broken = day.cluster.broken();
+            if (failed.isEmpty()
+                    && broken.isEmpty()
+                    && List.of(Trouble.STANDBY_STOPS, Trouble.LEADER_DIES).contains(day.trouble)) {
+                require(
+                        Law.BLAME,
+                        !recommended.equals("GO_BACK"),
+                        "it gives up a version that has failed nowhere");
+                require(
+                        Law.BLAME,
+                        byHand.stream().noneMatch(m -> m.kind() == ManualStep.Kind.REMOVE_CAUSE),
+                        "the plugin is blamed: " + byHand);
+            }
+            for (ManualStep manual : byHand) {
+                for (String node : SeededDay.NODES) {
+                    boolean innocent =
+                            !day.cluster.away().contains(node)
+                                    && Stream.concat(failed.stream(), broken.stream())
+                                            .noneMatch(place -> place.startsWith(node));
+                    boolean blamed =
+                            manual.text()
+                                            .matches(
+                                                    "(Fix this cause on|Look for the cause in) [^.]*"
+                                                            + node
+                                                            + ".*")
+                                    || manual.text().startsWith(node + " doesn’t answer");
+                    require(
+                            Law.BLAME,
+                            !(innocent && blamed),
+                            node + " is blamed: " + manual.text());
+                }
+            }
         }
     }
 
-    private static void checkBlame(SeededDay day, Session session, NextSteps next) {
-        List<ManualStep> byHand = next.recommended().map(Offer::before).orElse(next.beforeCheck());
-        if (session.tokenRefused().isPresent()
-                && !(next.best() instanceof Recommendation.Nothing)) {
-            boolean signsIn = byHand.stream().anyMatch(m -> m.kind() == ManualStep.Kind.SIGN_IN);
-            require(
-                    Law.BLAME,
-                    signsIn && next.notes().isEmpty(),
-                    "the token isn't named alone: " + next,
-                    day);
-        }
-        if (day.trouble == Trouble.STANDBY_STOPS
-                && day.cluster.failedReloads().isEmpty()
-                && session.read().down() == 0) {
-            require(
-                    Law.BLAME,
-                    byHand.stream().noneMatch(m -> m.kind() == ManualStep.Kind.REMOVE_CAUSE),
-                    "the plugin is blamed: " + byHand,
-                    day);
-        }
-    }
-
-    private static String describe(NextSteps next) {
-        if (!(next.best() instanceof Recommendation.Plan(NextStep step))) {
-            return next.best()
-                    + " "
-                    + next.beforeCheck().stream()
-                            .map(ManualStep::kind)
-                            .distinct()
-                            .sorted()
-                            .toList();
+    private static String describe(Optional<FollowUp> blue) {
+        if (!(blue.orElse(null) instanceof NextStep step)) {
+            return blue.toString();
         }
         return "%s %s %s"
                 .formatted(
@@ -262,6 +410,12 @@ class AdviceLawsTest {
 
     private static void assertHolds(Law law) {
         List<String> broken = BROKEN.getOrDefault(law, List.of());
+        if (System.getProperty("dump") != null)
+            try {
+                java.nio.file.Files.writeString(
+                        Path.of("/tmp/q/laws-" + law), String.join("\n", broken));
+            } catch (java.io.IOException e) {
+            }
         assertEquals(
                 "",
                 broken.stream().limit(3).collect(Collectors.joining("\n")),

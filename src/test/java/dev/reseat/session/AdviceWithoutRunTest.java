@@ -16,7 +16,10 @@ import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.reload.adviser.MountAdvice;
+import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.NextSteps.Offer;
+import dev.reseat.reload.adviser.Recommendation;
+import dev.reseat.reload.adviser.UnfinishedMove;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.address.Namespace;
@@ -25,6 +28,7 @@ import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
@@ -32,17 +36,20 @@ import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.traits.ServerTraits;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// `status` and the details advise long after a run, when others may have changed the cluster.
 class AdviceWithoutRunTest {
@@ -195,6 +202,81 @@ class AdviceWithoutRunTest {
         }
 
         assertEquals(Optional.of(Kind.GO_BACK), recommended(status().getFirst()));
+    }
+
+    @Test
+    void statusSaysHowManyGroupsHaveNoStepYet() {
+        List<Plugin> rows = new ArrayList<>();
+        for (int n = 0; n < 23; n++) {
+            rows.add(Example.row(BILLING, "plugin-" + n, Plans.NEW));
+            rig.put(Example.mount(n + "/", "plugin-" + n, Plans.NEW.version(), Plans.OLD));
+        }
+        rig.remove(BILLING);
+        rig.databases(new Catalog(rows, List.of()));
+
+        List<MountAdvice> status = status();
+
+        assertEquals(20, status.stream().filter(MountAdvice::leadsOn).count());
+        assertEquals(
+                List.of("Steps for 3 more groups of mounts follow once these are done."),
+                status.getLast().steps().notes());
+    }
+
+    /// Moves `billing/`, and stops before `crm/`.
+    private void stopsAfterTheCanary(ReloadEvent.Cause cause) throws JournalException {
+        Stream.of(BILLING, CRM).forEach(path -> rig.put(Example.mount(path, "docs", Plans.OLD)));
+        rig.record(
+                rig.plan(Plans.moving(rig.choice(Pace.CAREFUL, BILLING, CRM), Plans.NEW.version())),
+                r ->
+                        r.sent(0)
+                                .done(0)
+                                .sent(1)
+                                .done(1)
+                                .seen(0, 0, Plans.NEW)
+                                .stopped(cause, "Stopped.")
+                                .closed());
+        rig.runs(BILLING, Plans.NEW);
+    }
+
+    private List<String> unfinished() {
+        Session session = rig.session();
+        return session.unfinished(session.read()).stream().map(UnfinishedMove::sentence).toList();
+    }
+
+    @Test
+    void anUnfinishedMoveIsNamedForADayAndPassesTheCheck() throws JournalException {
+        stopsAfterTheCanary(ReloadEvent.Cause.CRASH);
+
+        assertEquals(List.of("The move to docs v2.0.0 isn’t finished for crm/."), unfinished());
+        assertEquals(Optional.of(Kind.CONTINUE), recommended(status().getFirst()));
+        assertEquals(List.of(), new Health(rig.session().read()).concerns());
+
+        rig.pass(Duration.ofDays(1));
+        assertEquals(List.of(), unfinished());
+        assertEquals(List.of(), status());
+    }
+
+    @Test
+    void aMoveThatTheUserHasStoppedHasBothStepsAndNoneIsRecommended() throws JournalException {
+        stopsAfterTheCanary(ReloadEvent.Cause.PERSON);
+
+        NextSteps steps = status().getFirst().steps();
+
+        assertEquals(new Recommendation.Nothing(), steps.best());
+        assertEquals(
+                List.of(Kind.GO_BACK, Kind.CONTINUE),
+                steps.offers().stream().map(Offer::kind).toList());
+    }
+
+    @Test
+    void aMoveThatSomebodyHasFinishedOrUndoneByHandIsOver() throws JournalException {
+        stopsAfterTheCanary(ReloadEvent.Cause.CRASH);
+
+        rig.runs(CRM, Plans.NEW);
+        assertEquals(List.of(), status());
+
+        Stream.of(BILLING, CRM).forEach(path -> rig.put(Example.mount(path, "docs", Plans.OLD)));
+        assertEquals(List.of(), status());
     }
 
     private static Node stopped(Node node) {

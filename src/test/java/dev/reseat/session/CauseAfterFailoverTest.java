@@ -28,10 +28,12 @@ import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+
+import org.junit.jupiter.api.Test;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 
 /// `docs/` was moved with success. Later, a check finds it down on a node, and also `near/`, which ran that version before.
 class CauseAfterFailoverTest {
@@ -95,7 +97,7 @@ class CauseAfterFailoverTest {
                 new RehearsalResult(
                         List.of(new RehearsalResult.Trial(build, run.nodes().getFirst(), outcome)),
                         ""));
-        return session.nextSteps(RunSeries.of(run), session.read()).pressable(run);
+        return session.nextSteps(RunSeries.of(run), session.read());
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.reseat.session;
 
 import static dev.reseat.fakes.Plans.NEW;
 import static dev.reseat.fakes.Plans.OLD;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -38,6 +39,11 @@ import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.Node;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,9 +51,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /// The steps that are offered after `docs/` was moved to the new version.
 class NextStepsTest {
@@ -164,11 +167,14 @@ class NextStepsTest {
                 next.recommended().orElseThrow().kind(),
                 "a command runs after the copy");
 
-        NextSteps buttons = next.pressable(run);
-        assertEquals(new Recommendation.Check(), buttons.best());
-        assertTrue(buttons.beforeCheck().getFirst().text().startsWith("Copy the docs v2.0.0"));
+        assertEquals(Optional.empty(), next.blue());
+        assertTrue(next.first().getFirst().text().startsWith("Copy the docs v2.0.0"));
         assertEquals(
-                Kind.GO_BACK, next.pressable(stillDown(run)).recommended().orElseThrow().kind());
+                Kind.GO_BACK,
+                whileProgramIs(new RehearsalResult.Missing("no such file"), stillDown(run))
+                        .blue()
+                        .orElseThrow()
+                        .kind());
     }
 
     private static ReloadRun stillDown(ReloadRun run) {
@@ -359,7 +365,6 @@ class NextStepsTest {
         assertEquals(List.of(Kind.HEAL, Kind.GO_BACK), kinds(next));
         ManualStep spare = next.beforeCheck().getLast();
         assertTrue(spare.text().contains("that Reseat hasn’t read"), spare::text);
-        assertEquals(Optional.empty(), next.givenUp());
     }
 
     @Test

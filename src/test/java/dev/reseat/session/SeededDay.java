@@ -2,6 +2,7 @@ package dev.reseat.session;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeClock;
+import dev.reseat.fakes.FakePast;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.LivingCluster;
 import dev.reseat.fakes.LivingCluster.Program;
@@ -12,31 +13,36 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.ReloadTarget.Connections;
 import dev.reseat.reload.SecretValues;
-import dev.reseat.reload.advice.Ledger;
 import dev.reseat.reload.adviser.ManualStep;
-import dev.reseat.reload.execute.CheckAgain;
 import dev.reseat.reload.execute.CrashRecovery;
 import dev.reseat.reload.execute.RunExecution;
 import dev.reseat.reload.execute.Runner;
+import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.Assessment;
-import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.traits.ServerTraits;
 import dev.reseat.vault.traits.ServerTraits.Standbys;
+
+import org.jspecify.annotations.Nullable;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /// A move on three fake nodes, with the trouble that a seed chooses. Each session is a new command.
 final class SeededDay {
 
-    private static final List<String> NODES = List.of("bao-0", "bao-1", "bao-2");
+    static final List<String> NODES = List.of("bao-0", "bao-1", "bao-2");
 
     enum Trouble {
         NONE,
@@ -47,7 +53,18 @@ final class SeededDay {
         OLD_VERSION_LEAVES,
         NEW_VERSION_LEAVES,
         TOKEN_EXPIRES,
-        WAS_DOWN
+        WAS_DOWN,
+        /// The user stops the move after its first mount.
+        USER_STOPS,
+        /// The user removes the cause of a failure, and restarts the nodes in place of the recommended step.
+        RESTARTED_BY_HAND,
+        LEADER_DIES,
+        /// The new version runs well, and can't start any more at a later reload.
+        STOPS_WORKING,
+        /// An earlier move has left a mount down, and the move of the others is killed.
+        KILLED_AFTER_ANOTHER_MOVE,
+        /// Database connections are moved, and no mounts.
+        CONNECTIONS
     }
 
     final FakeClock clock = new FakeClock();
@@ -61,42 +78,65 @@ final class SeededDay {
     final List<ReloadRun> runs = new ArrayList<>();
     final List<String> story = new ArrayList<>();
     final Random random;
+    private boolean mended;
     private final String standby;
+    private final Program program;
+    private final String[] failing;
+    private final List<Journal.Stored> stored = new ArrayList<>();
+    private volatile Runnable stop = () -> {};
 
     SeededDay(ServerTraits traits, int seed) {
         this.traits = traits;
         this.random = new Random(seed * 7919L + traits.label().hashCode());
         this.trouble = Trouble.values()[seed % Trouble.values().length];
-        this.cluster =
-                new LivingCluster(traits, 1 + random.nextInt(3), clock)
-                        .listingEachNode()
-                        .reporting();
+
         this.mends = random.nextBoolean();
         this.standby = NODES.get(1 + random.nextInt(2));
-        Program program =
+        this.program =
                 List.of(Program.WORKS, Program.MISSING, Program.FAILS_TO_INITIALIZE)
                         .get(random.nextInt(3));
         List<String> where =
                 List.of(NODES, NODES.subList(1, 3), List.of(standby)).get(random.nextInt(3));
-        cluster.with(program, where.toArray(String[]::new));
+        this.failing = where.toArray(String[]::new);
+        this.cluster =
+                new LivingCluster(traits, mounts(), clock)
+                        .listingEachNode()
+                        .datingNodes()
+                        .reporting();
+        if (!List.of(Trouble.USER_STOPS, Trouble.LEADER_DIES, Trouble.STOPS_WORKING)
+                .contains(trouble)) {
+            cluster.with(program, failing);
+        }
         if (random.nextInt(4) > 0) {
             cluster.handOver();
         }
         boolean crashes = traits.standbysCanCrash() && random.nextInt(3) > 0;
         if (crashes) {
             cluster.crashStandbys();
+            cluster.clientsWrite(true);
         }
         story.add(
                 "%s, seed %d: %s, %s on %s, crashes %s, mends %s"
                         .formatted(traits.label(), seed, trouble, program, where, crashes, mends));
     }
 
+    private int mounts() {
+        return switch (trouble) {
+            case USER_STOPS, RESTARTED_BY_HAND, LEADER_DIES, KILLED_AFTER_ANOTHER_MOVE -> 3;
+            // Neighbors whose file is missing would have to move along.
+            case STOPS_WORKING -> program == Program.MISSING ? 1 : 3;
+            default -> 1 + random.nextInt(3);
+        };
+    }
+
     /// Sends the administrator's own move, whatever its plan says.
     void begin() throws Exception {
         // The first request sets the version.
         int request = 2 + (traits.standbysCanCrash() ? random.nextInt(3) : 0);
+        int firstMount = traits.standbysCanCrash() ? 4 : 2;
+        List<MountPath> mounts = cluster.snapshot().mounts().stream().map(Mount::path).toList();
         switch (trouble) {
-            case NONE -> {}
+            case NONE, RESTARTED_BY_HAND -> {}
             case ANSWER_LOST, KILLED -> cluster.lose(request);
             case STANDBY_STOPS -> cluster.after(2, () -> cluster.stop(standby));
             case STANDBY_MISSES_VERSION -> {
@@ -112,21 +152,57 @@ final class SeededDay {
                     cluster.loseOldProgram(
                             (random.nextBoolean() ? NODES : List.of(standby))
                                     .toArray(String[]::new));
+            case USER_STOPS -> cluster.after(firstMount, () -> stop.run());
+            case LEADER_DIES -> cluster.after(request, cluster::killLeader);
+            case STOPS_WORKING -> {
+                send(plan(mounts, Plans.NEW.version()));
+                cluster.with(program, NODES.toArray(String[]::new));
+                send(plan(mounts.subList(0, 1), null));
+                return;
+            }
+            case KILLED_AFTER_ANOTHER_MOVE -> {
+                send(plan(mounts.subList(0, 1), Plans.NEW.version()));
+                mounts = mounts.subList(1, mounts.size());
+                cluster.lose(cluster.requests().size() + 2);
+            }
+            case CONNECTIONS -> {
+                cluster.addConnections("ledger", "payroll");
+                List<Connections.Config> all =
+                        Stream.of("ledger", "payroll")
+                                .map(name -> new Connections.Config(LivingCluster.ENGINE, name))
+                                .toList();
+                send(
+                        session()
+                                .plan(
+                                        ChoiceBuilder.of(
+                                                new Connections("pg", Plans.NEW.version(), all))));
+                return;
+            }
         }
+        send(
+                plan(mounts, Plans.NEW.version()),
+                trouble == Trouble.KILLED || trouble == Trouble.KILLED_AFTER_ANOTHER_MOVE);
+        if (trouble == Trouble.RESTARTED_BY_HAND) {
+            cluster.with(Program.WORKS, failing);
+            Stream.of(failing).forEach(cluster::bringBack);
+            clock.set(Duration.ofMinutes(1));
+        }
+    }
+
+    /// Plans a reload in the usual scope.
+    private ReloadPlan plan(List<MountPath> mounts, @Nullable String version) {
         Session session = session();
         Assessment now = session.read();
-        ReloadTarget all =
-                new ReloadTarget.OfMounts(
-                        now.snapshot().mounts().stream().map(Mount::path).toList());
-        Scope scope = Scope.usual(now, all, Plans.NEW.version(), List.of());
+        ReloadTarget target = new ReloadTarget.OfMounts(mounts);
+        Scope scope = Scope.usual(now, target, version, List.of());
         ReloadChoice choice =
                 new ReloadChoice(
-                        all,
+                        target,
                         scope.field(),
                         Pace.CAREFUL,
                         scope.nodes(List.of(), now.snapshot()),
                         null);
-        send(session.plan(Plans.moving(choice, Plans.NEW.version())), trouble == Trouble.KILLED);
+        return session.plan(version == null ? choice : Plans.moving(choice, version));
     }
 
     ReloadRun send(ReloadPlan plan) throws Exception {
@@ -136,9 +212,12 @@ final class SeededDay {
     /// @param killed true to end the record where an answer is lost, as `kill -9` does
     private ReloadRun send(ReloadPlan plan, boolean killed) throws Exception {
         MemoryJournal journal = new MemoryJournal();
+        CompletableFuture<RunExecution> started = new CompletableFuture<>();
+        stop = () -> started.join().stopAfterThisStep();
         RunExecution running =
                 new Runner(cluster, journal, clock, clock.threads())
                         .start(plan, SecretValues.NONE, _ -> {});
+        started.complete(running);
         running.awaitEnd();
         ReloadRun run = running.progress().run();
         if (killed) {
@@ -156,6 +235,9 @@ final class SeededDay {
             }
         }
         runs.add(run);
+        if (!killed) {
+            stored.addFirst(new Journal.Stored(plan, journal.events()));
+        }
         story.add(run.verdict().orElseThrow().sentence());
         clock.set(Duration.ofMinutes(1));
         if (random.nextBoolean()) {
@@ -165,22 +247,14 @@ final class SeededDay {
     }
 
     Session session() {
+        FakePast history = new FakePast();
+        stored.forEach(history::whole);
         return Session.open(
                 Example.connection(
                         cluster, "prod", Environment.STAGING, Plans.CONNECTION.address()),
-                FakeRuns.willing().after(runs),
+                FakeRuns.willing().after(runs).searching(history).asking(clock),
                 clock::now,
                 (_, _) -> Optional.empty());
-    }
-
-    /// Opens the page of the last run, and checks it again.
-    CheckedRun page(Session session) {
-        ReloadRun run = runs.getLast();
-        List<FailedReload> open = Ledger.of(runs.toArray(ReloadRun[]::new)).open();
-        for (ReloadEvent event : CheckAgain.of(run, open, cluster, clock, clock.threads())) {
-            run = run.after(event);
-        }
-        return new CheckedRun(session.series(run), List.of(), session.read());
     }
 
     /// Does what is asked outside Reseat.
@@ -202,13 +276,24 @@ final class SeededDay {
             case RESTART_SERVER -> {
                 List<String> named = NODES.stream().filter(step.text()::contains).toList();
                 named.forEach(cluster::bringBack);
+                if (named.stream().anyMatch(cluster.away()::contains)
+                        && step.text().contains("pause the clients")) {
+                    cluster.clientsWrite(false);
+                    named.forEach(cluster::bringBack);
+                    cluster.clientsWrite(true);
+                }
                 return !named.isEmpty();
             }
+            case REACH_NODES -> {
+                return cluster.elect();
+            }
             case REMOVE_CAUSE, REMOVE_OBSTACLE -> {
+                boolean news = mends && !mended;
                 if (mends) {
                     cluster.with(Program.WORKS, NODES.toArray(String[]::new)).registerAll();
+                    mended = true;
                 }
-                return mends && step.kind() == ManualStep.Kind.REMOVE_OBSTACLE;
+                return news;
             }
             default -> {
                 return false;

@@ -14,6 +14,7 @@ import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
+
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -92,9 +93,20 @@ public final class Repair {
         if (open.isEmpty()) {
             return Optional.empty();
         }
+        // A mount whose answer is lost may work. It needs protection from the failures of other
+        // runs.
+        Set<String> failedRuns =
+                open.stream()
+                        .filter(f -> !f.unanswered())
+                        .map(FailedReload::run)
+                        .collect(Collectors.toSet());
         Set<MountLocation> failed =
                 open.stream()
                         .filter(f -> !f.doubted())
+                        .filter(f ->
+                                !f.unanswered()
+                                        || failedRuns.isEmpty()
+                                        || failedRuns.contains(f.run()))
                         .map(FailedReload::mount)
                         .collect(Collectors.toSet());
         Set<Start> onWorking =

@@ -17,6 +17,7 @@ import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
+
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -141,10 +142,13 @@ public record RunFailures(ReloadRun run, Damage damage) {
                 .toList();
     }
 
+    /// A mount that can't save has started well.
     private List<String> nodesWithFailedCells() {
-        return IntStream.range(0, run.nodes().size())
-                .filter(n -> run.cells().countsOf(n).failed() > 0)
-                .mapToObj(n -> run.nodes().get(n).name())
+        return run.placedCells()
+                .filter(p ->
+                        p.cell().state() instanceof CellState.Failed && !run.cannotSave(p.place()))
+                .map(p -> p.node().name())
+                .distinct()
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package dev.reseat.reload.advice;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
@@ -23,6 +24,7 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.FailedReload;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -69,7 +71,7 @@ public record RunSeries(List<ReloadRun> runs) {
                         r.verdict().isPresent()
                                 && r.plan().choice().changesVersions()
                                 && runs.stream().noneMatch(ours -> setsTheSame(ours, r))
-                                && !Collections.disjoint(concerned(r), mounts);
+                                && !Collections.disjoint(planned(r), mounts);
         return Stream.concat(
                         before.stream().dropWhile(isOwn.negate()).filter(isOwn.or(setsAnother)),
                         Stream.of(last()))
@@ -88,27 +90,33 @@ public record RunSeries(List<ReloadRun> runs) {
         return new RunSeries(series);
     }
 
+    /// Links a run to the earlier ones whose mounts it has reloaded. A mount that it has only found down links nothing, because
+    /// another series may have left it so.
     private static List<ReloadRun> related(List<ReloadRun> before, ReloadRun last) {
         List<ReloadRun> related = new ArrayList<>(List.of(last));
-        Set<MountPath> mounts = concerned(last);
+        Set<MountPath> mounts = planned(last);
         // A step-down names no mounts. It follows the run before it.
         boolean any = last.plan().stepsDown();
         for (ReloadRun run : before.reversed()) {
-            Set<MountPath> its = concerned(run);
             if (run.verdict().isPresent()
                     && !run.plan().mounts().isEmpty()
-                    && (any || !Collections.disjoint(its, mounts))) {
+                    && (any || !Collections.disjoint(concerned(run), mounts))) {
                 related.add(run);
-                mounts.addAll(its);
+                mounts.addAll(planned(run));
                 any = false;
             }
         }
         return related.reversed();
     }
 
+    private static Set<MountPath> planned(ReloadRun run) {
+        return run.plan().mounts().stream()
+                .map(PlannedMount::path)
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
     private static Set<MountPath> concerned(ReloadRun run) {
-        Set<MountPath> paths = new HashSet<>();
-        run.plan().mounts().forEach(m -> paths.add(m.path()));
+        Set<MountPath> paths = planned(run);
         List<MountLocation> harmed = new ArrayList<>(Damage.of(run).mounts());
         run.otherMounts().halfStarted().forEach(d -> harmed.add(d.mount()));
         for (MountLocation mount : harmed) {
@@ -152,8 +160,7 @@ public record RunSeries(List<ReloadRun> runs) {
     private boolean leftWork() {
         Ledger alone = Ledger.of(runs.toArray(ReloadRun[]::new));
         return alone.open().stream().anyMatch(f -> isHere(f.mount()) && !f.doubted())
-                || runs.stream()
-                        .anyMatch(r -> stillPending(r).stream().anyMatch(m -> !m.isEmpty()));
+                || leavingMounts().isPresent();
     }
 
     private static boolean setsTheSame(ReloadRun one, ReloadRun other) {
@@ -170,6 +177,34 @@ public record RunSeries(List<ReloadRun> runs) {
             run.plan().connections().forEach(c -> paths.add(c.config().engine()));
         }
         return paths;
+    }
+
+    /// Returns the same without the mounts that these runs have only found down, and for which another run is to blame.
+    public Set<MountPath> paths(Assessment now) {
+        Set<MountLocation> downAtEnd =
+                runs.stream()
+                        .flatMap(run -> Damage.atEnd(run).mounts().stream())
+                        .collect(Collectors.toSet());
+        Stream<FailedReload> later =
+                now.failures()
+                        .open()
+                        .filter(f ->
+                                !caused(f) && !f.ofNeighbor() && !downAtEnd.contains(f.mount()));
+        Set<MountPath> foreign =
+                Stream.concat(failedBefore(now), later)
+                        .filter(f -> isHere(f.mount()) && !f.ofConnection())
+                        .map(f -> f.mount().path())
+                        .collect(Collectors.toCollection(HashSet::new));
+        runs.forEach(run -> foreign.removeAll(planned(run)));
+        Set<MountPath> own = paths();
+        own.removeAll(foreign);
+        return own;
+    }
+
+    /// Returns the open failures that other runs had left before these began.
+    public Stream<FailedReload> failedBefore(Assessment now) {
+        Instant begun = runs.getFirst().plan().origin().madeAt();
+        return now.failures().open().filter(f -> !caused(f) && !f.at().isAfter(begun));
     }
 
     /// Returns true if a later run has sent a change of the same mounts, or has moved the same database plugin. The steps after
@@ -245,6 +280,22 @@ public record RunSeries(List<ReloadRun> runs) {
         return runs.stream().anyMatch(r -> WayBack.goesBack(r.plan().choice()));
     }
 
+    /// Returns true if the user has stopped the run that has left mounts to continue with, and all had gone well until then.
+    public boolean stoppedByUser() {
+        return leavingMounts()
+                .filter(run -> !AttentionNeeded.after(run))
+                .flatMap(ReloadRun::stopped)
+                .filter(stop -> stop.cause() == ReloadEvent.Cause.PERSON)
+                .isPresent();
+    }
+
+    /// Finds the newest run that has left mounts to continue with.
+    private Optional<ReloadRun> leavingMounts() {
+        return runs.reversed().stream()
+                .filter(r -> stillPending(r).stream().anyMatch(m -> !m.isEmpty()))
+                .findFirst();
+    }
+
     /// Returns true if the user has rehearsed the move, or the way back once that is taken.
     public boolean rehearsed() {
         return current().stream()
@@ -254,9 +305,7 @@ public record RunSeries(List<ReloadRun> runs) {
 
     /// Returns the pace of the newest run that has left mounts to continue with. A reload by plugin has none.
     public Optional<Pace> pace() {
-        return runs.reversed().stream()
-                .filter(r -> stillPending(r).stream().anyMatch(m -> !m.isEmpty()))
-                .findFirst()
+        return leavingMounts()
                 .map(r -> r.plan().choice())
                 .filter(c -> c.target() instanceof ReloadTarget.OfMounts)
                 .map(ReloadChoice::pace);
@@ -301,7 +350,7 @@ public record RunSeries(List<ReloadRun> runs) {
                 rest.set(
                         m,
                         !givenUp.contains(plan.mounts().get(m).plugin())
-                                && later.stream().noneMatch(r -> r.has(path, node)));
+                                && later.stream().noneMatch(r -> r.has(path, node, plan)));
             }
             pending.add(rest);
         }
@@ -386,9 +435,15 @@ public record RunSeries(List<ReloadRun> runs) {
                     run.plan());
         }
 
-        boolean has(MountPath mount, String node) {
+        /// A plan that names no nodes takes over from another one of its scope, whichever node is active by then.
+        boolean has(MountPath mount, String node, ReloadPlan earlier) {
+            boolean alike =
+                    plan.choice().nodes().isEmpty()
+                            && earlier.choice().nodes().isEmpty()
+                            && plan.choice().scope() == earlier.choice().scope();
             return mounts.contains(mount)
-                    && (plan.followsActive()
+                    && (alike
+                            || plan.followsActive()
                             || plan.walksAllNodes()
                             || plan.nodes().stream().anyMatch(n -> n.name().equals(node)));
         }

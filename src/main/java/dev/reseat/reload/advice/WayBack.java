@@ -16,6 +16,9 @@ import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -29,7 +32,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /// Finds the version to which a mount can return after a reload. Pure.
 public final class WayBack {
@@ -181,7 +183,9 @@ public final class WayBack {
                 }
             }
         }
-        List<ReloadEvent.DownMount> down = new ArrayList<>(series.last().otherMounts().down());
+        List<ReloadEvent.DownMount> surveyed = series.last().otherMounts().down();
+        List<ReloadEvent.DownMount> down = new ArrayList<>(surveyed);
+        Set<MountPath> ofSeries = series.paths(now);
         Set<MountPath> own =
                 moved(series).stream().map(PlannedMount::path).collect(Collectors.toSet());
         series.last().checkedAgain().stream()
@@ -189,7 +193,7 @@ public final class WayBack {
                 .filter(d -> !own.contains(d.mount().path()))
                 .forEach(down::add);
         for (ReloadEvent.DownMount d : down) {
-            if (!d.mount().namespace().equals(plan.origin().namespace())) {
+            if (!series.isHere(d.mount()) || !ofSeries.contains(d.mount().path())) {
                 continue;
             }
             Mount is = now.mount(d.mount().path()).map(Assessed::mount).orElse(null);
@@ -199,7 +203,12 @@ public final class WayBack {
             if (pins.containsKey(is.plugin())) {
                 add(ways, pins.get(is.plugin()), is);
             } else {
-                add(ways, catalog.get(), is, before(catalog.get(), is, replaced));
+                PluginBuild before = before(catalog.get(), is, replaced);
+                // Only a mount of the moved plugin can have gone down after the run because of its
+                // move.
+                if (surveyed.contains(d) || replaced.containsValue(before)) {
+                    add(ways, catalog.get(), is, before);
+                }
             }
         }
         return ways;

@@ -1,6 +1,9 @@
 package dev.reseat.reload.adviser;
 
+import dev.reseat.reload.PlannedConnection;
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadTarget.Connections.Config;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextConnectionMove;
 import dev.reseat.reload.advice.NextStep;
@@ -9,12 +12,12 @@ import dev.reseat.reload.advice.Repair;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.plugins.MountPath;
-import dev.reseat.vault.snapshot.FailedReload;
+
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Proposes steps for database connections. Each rule is in the list of [Adviser].
+/// Proposes steps for database connections. Its rules are in the list of [Adviser].
 public final class ConnectionRules {
 
     private ConnectionRules() {}
@@ -31,13 +34,33 @@ public final class ConnectionRules {
         return setsFailedVersionAgain(s) ? List.of() : moves(s, Kind.CONTINUE);
     }
 
+    /// Reloads the engines whose connections a reload has left down or unanswered. The memory counts too, because a check that
+    /// finds their plugin starting doesn't end their failure.
     static List<FollowUp> reopen(Situation s) {
-        return s.hasConnections()
-                ? reopening(s.run()).stream().map(FollowUp.class::cast).toList()
-                : List.of();
+        if (!s.hasSeries() || !s.hasConnections() || s.run().plan().changesSettings()) {
+            return List.of();
+        }
+        ReloadRun run = s.run();
+        ReloadPlan plan = run.plan();
+        List<MountPath> engines =
+                Stream.of(
+                                ConnectionResults.of(run).down().stream()
+                                        .map(d -> d.result().connection().engine()),
+                                ConnectionResults.unanswered(run).stream()
+                                        .map(c -> c.config().engine()),
+                                s.now().failedConnections().stream()
+                                        .filter(f -> f.run().equals(plan.id().value()))
+                                        .map(f -> f.mount().path()))
+                        .flatMap(paths -> paths)
+                        .distinct()
+                        .toList();
+        List<PlannedNode> nodes = plan.choice().nodes().isEmpty() ? List.of() : plan.nodes();
+        return engines.isEmpty()
+                ? List.of()
+                : List.of(new NextStep(Kind.RETRY, engines, plan.choice().scope(), nodes, null));
     }
 
-    /// Long after a run, somebody may have gone back by hand.
+    /// Returns true if somebody has gone back by hand since the run. Its retry would then set the failed version again.
     private static boolean setsFailedVersionAgain(Situation s) {
         return s.watched().isEmpty()
                 && s.open().stream()
@@ -48,7 +71,7 @@ public final class ConnectionRules {
     }
 
     private static List<FollowUp> moves(Situation s, Kind kind) {
-        if (!s.hasConnections()) {
+        if (!s.hasSeries() || !s.hasConnections()) {
             return List.of();
         }
         return NextConnectionMove.after(s.run(), s.now().snapshot().catalog().known()).stream()
@@ -63,38 +86,18 @@ public final class ConnectionRules {
 
     /// Returns true if a step is about database connections, and not about the mounts themselves.
     public static boolean proposed(FollowUp step, ReloadRun run) {
-        return step instanceof NextConnectionMove
-                || reopening(run).filter(step::equals).isPresent();
-    }
-
-    /// Returns the reload that opens the database connections again which a reload of their engines has left down or unanswered.
-    public static Optional<NextStep> reopening(ReloadRun run) {
-        return reopening(run, List.of());
-    }
-
-    /// Returns the same, also for connections that only the memory knows as failed. A check that finds their plugin starting
-    /// doesn't end their failure.
-    public static Optional<NextStep> reopening(ReloadRun run, List<FailedReload> remembered) {
-        ReloadPlan plan = run.plan();
-        Stream<MountPath> down =
-                ConnectionResults.of(run).down().stream()
-                        .map(d -> d.result().connection().engine());
-        Stream<MountPath> lost =
-                ConnectionResults.unanswered(run).stream().map(c -> c.config().engine());
-        Stream<MountPath> known =
-                remembered.stream()
-                        .filter(f -> f.run().equals(plan.id().value()))
-                        .map(f -> f.mount().path());
-        List<MountPath> engines =
-                Stream.concat(Stream.concat(down, lost), known).distinct().toList();
-        return engines.isEmpty() || plan.changesSettings()
-                ? Optional.empty()
-                : Optional.of(
-                        new NextStep(
-                                Kind.RETRY,
-                                engines,
-                                plan.choice().scope(),
-                                plan.choice().nodes().isEmpty() ? List.of() : plan.nodes(),
-                                null));
+        if (!(step instanceof NextStep reload)) {
+            return true;
+        }
+        Stream<Config> checked =
+                ConnectionResults.of(run).all().stream().map(at -> at.result().connection());
+        Stream<Config> lost =
+                ConnectionResults.unanswered(run).stream().map(PlannedConnection::config);
+        return reload.kind() == Kind.RETRY
+                && run.cells().counts().failed() == 0
+                && Stream.concat(checked, lost)
+                        .map(Config::engine)
+                        .collect(Collectors.toSet())
+                        .containsAll(reload.mounts());
     }
 }

@@ -9,6 +9,7 @@ import dev.reseat.reload.verdict.ReloadResults;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.FailedReload;
+
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -18,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Finds the builds that have failed twice at a node in one series, with no success there since. A crash or a lost answer counts
+/// Finds the builds that have failed twice at a node, the second time in one series, with no success there since. A crash or a lost answer counts
 /// as a failure.
 final class FailedAttempts {
 
@@ -33,8 +34,12 @@ final class FailedAttempts {
     /// The mounts that failed as neighbors, or stayed unseen. That was their first attempt.
     private final Set<Place> suspected = new HashSet<>();
 
+    /// @param earlier the open failures from before the series, which were first attempts
     /// @param runs the oldest first
-    FailedAttempts(List<ReloadRun> runs) {
+    FailedAttempts(List<FailedReload> earlier, List<ReloadRun> runs) {
+        earlier.stream()
+                .filter(f -> !f.ofNeighbor() && !f.unanswered() && !f.ofConnection())
+                .forEach(f -> once.put(spot(f), f));
         runs.forEach(this::add);
     }
 

@@ -7,6 +7,7 @@ import dev.reseat.reload.plan.ExpectedNodes;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.MountLocation;
@@ -17,6 +18,7 @@ import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.MissedVersion;
 import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.Node;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -113,8 +115,16 @@ record ManualSteps(Situation s) {
         return new ManualStep(Kind.RELOAD_ELSEWHERE, text, List.of(), Optional.empty(), "", mounts);
     }
 
-    /// Names why no mount can be read, such as a token that has ended. No step can be planned then.
+    /// Names why no step can be planned, such as a token that has ended.
     Optional<ManualStep> unread() {
+        ClusterSnapshot snapshot = s.now().snapshot();
+        if (!(snapshot.mountsUnreadable().orElse(null) instanceof VaultFailure.TokenRefused)
+                && lacksLeader(snapshot)) {
+            return Optional.of(
+                    new ManualStep(
+                            Kind.REACH_NODES,
+                            "No active node answers now. Wait until one leads. If that takes over a minute, start the nodes that have stopped."));
+        }
         return s.now()
                 .snapshot()
                 .mountsUnreadable()
@@ -126,6 +136,19 @@ record ManualSteps(Situation s) {
                                 "No step can be planned, because %s. %s"
                                         .formatted(why.brief(), why.advice())
                                         .strip()));
+    }
+
+    /// Returns true during an election too, while the standbys still name the last leader.
+    private static boolean lacksLeader(ClusterSnapshot snapshot) {
+        return switch (snapshot.nodes()) {
+            case Part.Awaited<List<Node>> _ -> false;
+            case Part.Known<List<Node>> _ -> snapshot.active().isEmpty();
+            case Part.Partial<List<Node>> list ->
+                    !list.why().byPolicy()
+                            && snapshot.active().filter(n -> n.failure().isEmpty()).isEmpty();
+            case Part.Unreadable<List<Node>>(VaultFailure why) ->
+                    snapshot.mountsUnreadable().isEmpty() && !why.byPolicy();
+        };
     }
 
     private Optional<ManualStep> tainted() {

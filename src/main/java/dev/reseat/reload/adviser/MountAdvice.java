@@ -1,8 +1,11 @@
 package dev.reseat.reload.adviser;
 
 import dev.reseat.reload.advice.FollowUp;
+import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Assessment;
+
 import java.util.List;
 import java.util.Optional;
 
@@ -10,7 +13,7 @@ import java.util.Optional;
 ///
 /// @param mounts empty if the steps are about nodes
 /// @param series the runs that have left the mounts so; empty if none has
-/// @param possible also has the steps that can't be sent now
+/// @param possible also has the steps that can't be sent now; with a series, those that a command can name by its last run
 /// @param stopped the nodes whose return these steps deal with
 public record MountAdvice(
         List<MountPath> mounts,
@@ -25,11 +28,24 @@ public record MountAdvice(
         stopped = List.copyOf(stopped);
     }
 
-    public MountAdvice with(NextSteps other) {
-        return new MountAdvice(mounts, series, possible, other, stopped);
+    /// Describes the steps after a run.
+    public static MountAdvice after(RunSeries series, Assessment now, NextSteps steps) {
+        return new MountAdvice(
+                List.copyOf(series.paths()),
+                Optional.of(series),
+                Adviser.possible(now, series),
+                steps,
+                List.of());
     }
 
-    /// Returns true if it names a step to send, or one by hand.
+    /// Returns true if a check is recommended, and the rest of a move can be planned only after it.
+    public boolean continuesAfterCheck() {
+        return steps.best() instanceof Recommendation.Check
+                && steps.of(Kind.CONTINUE).isEmpty()
+                && possible.stream().anyMatch(s -> s.kind() == Kind.CONTINUE);
+    }
+
+    /// Returns true if it recommends a step to send, or one by hand.
     public boolean leadsOn() {
         return steps.recommended().isPresent() || !steps.beforeCheck().isEmpty();
     }

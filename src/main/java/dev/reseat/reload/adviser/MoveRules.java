@@ -22,8 +22,10 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.MountState;
+
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,15 +35,17 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Proposes to retry, finish or undo what a series has begun. Each rule is in the list of [Adviser].
+/// Proposes to retry, finish or undo what a series has begun. Its rules are in the list of [Adviser].
 final class MoveRules {
 
     private MoveRules() {}
 
     /// Retries what the newest run with failures has left. Older runs follow once that is done.
-    static List<FollowUp> failed(Situation s, List<FollowUp> urgent) {
+    ///
+    /// @param covered the mounts that another step repairs
+    static List<FollowUp> retry(Situation s, Set<MountPath> covered) {
         RunSeries series = s.series();
-        Set<MountPath> repaired = Situation.mountsOf(urgent);
+        Set<MountPath> repaired = new HashSet<>(covered);
         if (!series.last().plan().reporting().applies()) {
             repaired.addAll(s.down(_ -> true));
         }
@@ -105,6 +109,9 @@ final class MoveRules {
 
     /// Continues the newest run that has left mounts. Older runs follow once those are done.
     static List<FollowUp> halfDone(Situation s) {
+        if (!s.hasSeries()) {
+            return List.of();
+        }
         RunSeries series = s.series();
         Assessment now = s.now();
         for (ReloadRun run : series.runs().reversed()) {
@@ -128,6 +135,9 @@ final class MoveRules {
 
     /// Returns to each version that the mounts ran before.
     static List<FollowUp> back(Situation s) {
+        if (!s.hasSeries()) {
+            return List.of();
+        }
         return s.following(
                 WayBack.after(s.series(), s.now()).entrySet().stream()
                         .map(way ->
@@ -138,12 +148,16 @@ final class MoveRules {
                         .toList());
     }
 
-    /// Returns true if the move, or its way back, has mounts left.
-    static boolean unfinished(Situation s) {
-        return s.hasSeries() && (!halfDone(s).isEmpty() || (s.wentBack() && !back(s).isEmpty()));
+    /// Returns the mounts that the move, or its way back, has left.
+    static Set<MountPath> rest(Situation s) {
+        Set<MountPath> rest = Situation.mountsOf(halfDone(s));
+        if (s.wentBack()) {
+            rest.addAll(Situation.mountsOf(back(s)));
+        }
+        return rest;
     }
 
-    /// Finds the failures that a way back has ended. Only a move would set their build again.
+    /// Finds the failures whose mounts have been set back since. Continuing a move would give them the failed build again.
     private static Stream<FailedReload> undone(ReloadRun run, Assessment now) {
         if (!run.plan().choice().changesVersions()) {
             return Stream.empty();
@@ -197,10 +211,12 @@ final class MoveRules {
         return needed;
     }
 
+    /// Returns true for the run whose page the user looks at, or whose ID the user has given to a command.
     private static boolean isNamed(ReloadRun run, Situation s) {
         return s.watched().isPresent() && s.series().isLast(run);
     }
 
+    /// Returns true if a mount is as the run has left it, and doesn't run the planned build yet.
     private static boolean waits(ReloadPlan plan, PlannedMount then, Assessed is) {
         Mount mount = is.mount();
         boolean arrived =

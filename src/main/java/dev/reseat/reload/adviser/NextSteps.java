@@ -5,10 +5,9 @@ import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.state.ReloadRun;
-import java.util.ArrayList;
+
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// The one list of what the user can do next, for the window and the commands. Each step was planned, and no check stops it.
 ///
@@ -25,7 +24,7 @@ public record NextSteps(
     /// A step that can be sent.
     ///
     /// @param before what the user does outside Reseat first, in this order
-    /// @param blocked true if a node is known not to start its program until then
+    /// @param blocked true if a reading shows that these aren't done yet, because a node is stopped or lacks the program
     public record Offer(FollowUp step, List<ManualStep> before, boolean blocked) {
         public Offer {
             before = List.copyOf(before);
@@ -46,13 +45,18 @@ public record NextSteps(
         return new NextSteps(best, List.of(), List.of(), List.of());
     }
 
+    /// Offers no step, and says why.
+    public static NextSteps saying(String note) {
+        return new NextSteps(new Recommendation.Nothing(), List.of(), List.of(), List.of(note));
+    }
+
     /// Recommends a check after some manual steps, and offers nothing else.
     static NextSteps byHand(List<ManualStep> steps) {
         return new NextSteps(new Recommendation.Check(), List.of(), steps, List.of());
     }
 
     /// Offers no change, and points to the later run.
-    public static NextSteps overtakenBy(ReloadRun later) {
+    static NextSteps overtakenBy(ReloadRun later) {
         String note =
                 "A later run has overtaken this one: %s (%s)."
                         .formatted(
@@ -67,42 +71,15 @@ public record NextSteps(
         return offers.stream().filter(this::recommends).findFirst();
     }
 
-    /// Returns a copy that recommends the way back, because a check has stopped the repair: its cause is still there. Empty if
-    /// there is no way back, or if that needs the cause removed too.
-    public Optional<NextSteps> givenUp() {
-        List<String> cause = new ArrayList<>(List.of("The cause is still there."));
-        recommended().stream()
-                .flatMap(repair -> repair.before().stream())
-                .filter(manual -> manual.kind() == ManualStep.Kind.REMOVE_CAUSE)
-                .limit(1)
-                .forEach(manual -> cause.add(manual.text()));
-        return of(Kind.GO_BACK).stream()
-                .filter(o ->
-                        o.before().stream()
-                                .noneMatch(a -> a.kind() == ManualStep.Kind.REMOVE_CAUSE))
-                .findFirst()
-                .map(back ->
-                        new NextSteps(
-                                new Recommendation.Plan(back.step()),
-                                Stream.concat(Stream.of(back), of(Kind.GO_BACK).stream())
-                                        .distinct()
-                                        .toList(),
-                                List.of(),
-                                cause));
+    /// Returns the step whose button is blue. A command asks the nodes after the manual steps, but a button opens its plan now. So
+    /// the button of a blocked step turns blue only once a reading shows those done.
+    public Optional<Offer> blue() {
+        return recommended().filter(offer -> !offer.blocked());
     }
 
-    /// Returns the list for buttons. A command runs after the manual steps and asks the nodes then, but a button opens its plan now.
-    /// So a blocked repair gives way to a check, and to the way back if a check has found the cause still there.
-    ///
-    /// @param run the one that these steps follow
-    public NextSteps pressable(ReloadRun run) {
-        Optional<Offer> blocked = recommended().filter(Offer::blocked);
-        if (blocked.isEmpty()) {
-            return this;
-        }
-        NextSteps check =
-                new NextSteps(new Recommendation.Check(), offers, blocked.get().before(), notes);
-        return run.checkedAgain().isPresent() ? givenUp().orElse(check) : check;
+    /// Lists the manual steps that come before the recommended step or check.
+    public List<ManualStep> first() {
+        return recommended().map(Offer::before).orElse(beforeCheck);
     }
 
     public boolean recommends(Offer offer) {

@@ -4,6 +4,7 @@ import dev.reseat.text.Plurals;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.FailedReload;
+
 import java.util.List;
 import java.util.Optional;
 
@@ -173,7 +174,7 @@ sealed interface Objection {
         }
     }
 
-    /// It starts a version that a bad run has left set.
+    /// It starts a version that is still set, although a reload of it has gone badly.
     record LeftSet(String why) implements Objection {
         @Override
         public List<ManualStep> cure() {
@@ -253,6 +254,32 @@ sealed interface Objection {
                             .formatted(
                                     failure.subject(here),
                                     Plurals.of(failure.reports(), "report")));
+        }
+    }
+
+    /// The version is hopeless, or a check has found that a node still can't start it. A way back is open.
+    ///
+    /// @param note says which cause is still there
+    record GoingBackIsBetter(Optional<String> note) implements Objection {}
+
+    /// Reseat can't read the mounts, or the cluster lacks a node or a leader. The situation names the manual steps.
+    record ClusterComesFirst(boolean leavesOffer) implements Objection {
+        @Override
+        public Holds holds() {
+            return Holds.EVERYTHING;
+        }
+    }
+
+    /// It continues a move that the user has stopped or partly undone, perhaps on purpose.
+    record MayBeIntended(String why) implements Objection {
+        @Override
+        public Holds holds() {
+            return Holds.NOTHING;
+        }
+
+        @Override
+        public Optional<String> note() {
+            return Optional.of(why);
         }
     }
 

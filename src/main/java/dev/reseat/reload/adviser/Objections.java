@@ -19,6 +19,7 @@ import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
 import dev.reseat.vault.snapshot.NextStart;
+
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -34,12 +35,11 @@ final class Objections {
     private final StepPlanner planner;
     private final ManualSteps manualSteps;
     private final ExposedNeighbors exposed;
-    private final FailedAttempts attempts;
 
-    Objections(Situation s, FailedAttempts attempts, StepPlanner planner) {
+    Objections(Situation s, StepPlanner planner) {
         this.s = s;
         this.planner = planner;
-        this.attempts = attempts;
+
         this.manualSteps = new ManualSteps(s);
         this.exposed =
                 s.hasSeries()
@@ -47,19 +47,59 @@ final class Objections {
                         : new ExposedNeighbors(Set.of(), Set.of());
     }
 
+    /// Plans each step, and finds what speaks against it.
+    List<TriedStep> tryOut(List<FollowUp> steps) {
+        List<TriedStep> tried = steps.stream().map(this::tryOut).toList();
+        return goingBackIsBetter(tried)
+                .map(why -> tried.stream().map(t -> t.goesBack() ? t : t.with(why)).toList())
+                .orElse(tried);
+    }
+
+    private TriedStep tryOut(FollowUp step) {
+        if (s.unread().isPresent() || s.outage().filter(o -> !o.allows(step)).isPresent()) {
+            return TriedStep.withheld(step, new Objection.ClusterComesFirst(false));
+        }
+        ReloadPlan plan = planner.plan(step);
+        List<Objection> against = to(step, plan);
+        if (!against.stream().allMatch(Objection::leavesOffer)) {
+            return TriedStep.withheld(step, against.getFirst());
+        }
+        return new TriedStep(
+                step, against, new Preparations(s, planner).of(step, plan), plan.fails());
+    }
+
+    /// Objects to all other steps if the user should give the version up. That needs a way back without an objection.
+    private Optional<Objection> goingBackIsBetter(List<TriedStep> tried) {
+        if (tried.stream().noneMatch(t -> t.goesBack() && t.unopposed())) {
+            return Optional.empty();
+        }
+        Outlook outlook = new Outlook(s, tried);
+        if (outlook.hopeless() || outlook.connectionsDown()) {
+            return Optional.of(new Objection.GoingBackIsBetter(Optional.empty()));
+        }
+        return outlook.causeStays()
+                .map(cause ->
+                        new Objection.GoingBackIsBetter(
+                                Optional.of("The cause is still there. " + cause)));
+    }
+
     /// Lists the objections to a step. If its plan can't be sent, that is the only one.
-    List<Objection> to(FollowUp step, ReloadPlan plan) {
+    private List<Objection> to(FollowUp step, ReloadPlan plan) {
         Optional<Objection> stop = stop(step, plan);
         if (stop.isPresent()) {
             return List.of(stop.get());
         }
         List<Objection> found =
                 Stream.of(
+                                nodesComeFirst(step),
                                 harmsNeighbors(plan),
                                 endangersDoubted(step, plan),
-                                spreads(plan).or(() -> downElsewhere(step)),
+                                spreads(plan)
+                                        .or(() -> downElsewhere(step))
+                                        .or(() -> givenUpElsewhere(step, plan)),
                                 historyUnread(step),
                                 leftSet(step),
+                                mayBeIntended(step, plan),
                                 tooFewReports(step),
                                 failedTwice(step, plan),
                                 needsNewerBuild(step),
@@ -97,8 +137,7 @@ final class Objections {
         if (plan.sendable() && stops.isEmpty()) {
             return Optional.empty();
         }
-        // Until another node is active, a reload brings mounts back only until they can't save
-        // either.
+        // Without the step-down, other mounts that a reload brings back couldn't save either.
         Objection.Holds holds =
                 step.kind() == Kind.STEP_DOWN
                         ? Objection.Holds.EVERYTHING
@@ -116,8 +155,8 @@ final class Objections {
                 .toList();
     }
 
-    /// A repair is meant for nodes that can't start the program yet, so a manual step comes before it. Any other step would harm
-    /// mounts there.
+    /// Returns true if a check rules a step out. A node that can't start the program rules out no repair, because a manual step
+    /// mends that first.
     private boolean stops(Check check, FollowUp step) {
         return check.level() == Check.Level.STOP
                 || (check.denied() && s.watched().isPresent())
@@ -139,6 +178,36 @@ final class Objections {
             }
         }
         return reasons;
+    }
+
+    /// A way back waits for nodes that have stopped, unless a build has failed twice. It would stop them again.
+    private Optional<Objection> nodesComeFirst(FollowUp step) {
+        if (step.kind() != Kind.GO_BACK || s.outage().isEmpty() || s.attempts().any()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Objection.ClusterComesFirst(true));
+    }
+
+    /// A mount that needs attention needs a step, whatever the user has intended.
+    private Optional<Objection> mayBeIntended(FollowUp step, ReloadPlan plan) {
+        if (step.kind() != Kind.CONTINUE
+                || !Adviser.needingAttention(s.now(), Situation.mountsOf(List.of(step)))
+                        .isEmpty()) {
+            return Optional.empty();
+        }
+        if (s.series().stoppedByUser()) {
+            return Optional.of(
+                    new Objection.MayBeIntended(
+                            "You have stopped it, perhaps to watch a canary. So no step is recommended."));
+        }
+        return s.now().failures().past().stream()
+                .filter(f -> !s.wentBack() && s.series().caused(f) && !s.now().runsBuildOf(f))
+                .filter(f -> Situation.reloads(plan, f.mount()) && Repair.starts(plan, f))
+                .findFirst()
+                .map(f ->
+                        new Objection.MayBeIntended(
+                                "Somebody has set %s back since it failed. So no step is recommended."
+                                        .formatted(f.subject(s.here()))));
     }
 
     private Optional<Objection> harmsNeighbors(ReloadPlan plan) {
@@ -167,7 +236,7 @@ final class Objections {
                                 .map(f -> new Objection.SpreadsToNodes(f, s.here())));
     }
 
-    /// The memory lacks a failure that somebody else has caused.
+    /// Objects to a build with which another mount is down. The history knows only failures of reloads from this computer.
     private Optional<Objection> downElsewhere(FollowUp step) {
         if (step.kind() != Kind.DUE) {
             return Optional.empty();
@@ -190,6 +259,27 @@ final class Objections {
             }
         }
         return Optional.empty();
+    }
+
+    /// Objects to starting a build only because it is due, if a mount has had to leave that build today.
+    private Optional<Objection> givenUpElsewhere(FollowUp step, ReloadPlan plan) {
+        if (step.kind() != Kind.DUE) {
+            return Optional.empty();
+        }
+        return s.now().failures().past().stream()
+                .filter(f ->
+                        !f.unanswered()
+                                && f.recentAt(s.now().snapshot().begunAt())
+                                && !s.now().runsBuildOf(f))
+                .filter(f -> Repair.starts(plan, f) && !Situation.reloads(plan, f.mount()))
+                .findFirst()
+                .map(f ->
+                        new Objection.LeftSet(
+                                "%s %s has failed for %s."
+                                        .formatted(
+                                                f.plugin(),
+                                                f.tried().label(),
+                                                f.subject(s.here()))));
     }
 
     private Optional<Objection> historyUnread(FollowUp step) {
@@ -227,13 +317,14 @@ final class Objections {
         if (!s.hasSeries()) {
             return Optional.empty();
         }
-        // A move of connections has no series, so its plan remembers the first attempt.
+        // A series holds only runs of mounts. For a connection, the plan records an earlier
+        // failure.
         boolean connection =
                 step.repairs()
                         && ConnectionResults.unanswered(s.run()).stream()
                                 .anyMatch(PlannedConnection::failed);
         boolean mount =
-                attempts.repeatedBy(plan).isPresent()
+                s.attempts().repeatedBy(plan).isPresent()
                         && !new RunCures(s).copied(planner.files(s.run(), plan));
         return connection || mount ? Optional.of(new Objection.FailedTwice()) : Optional.empty();
     }
@@ -253,7 +344,7 @@ final class Objections {
                 .map(c -> new Objection.OverwritesSetting(c.text()));
     }
 
-    /// A way back still sets the earlier version.
+    /// Objects to a third attempt that a policy would refuse. A way back still helps, because it sets the version first.
     private Optional<Objection> refusedTwice(FollowUp step) {
         long refused = s.runs().reversed().stream().takeWhile(RefusedScope::isRefused).count();
         return refused > 1 && step.kind() != Kind.GO_BACK
@@ -275,7 +366,7 @@ final class Objections {
                 .map(_ -> new Objection.StaysActive(node));
     }
 
-    /// The rest of a way back concerns only mounts that run its build already.
+    /// Objects to a way back whose version has failed before. Once the user has gone back, its other mounts still run that version.
     private Optional<Objection> relapse(FollowUp step, ReloadPlan back) {
         if (step.kind() != Kind.GO_BACK || !s.hasSeries() || s.wentBack()) {
             return Optional.empty();
@@ -310,7 +401,8 @@ final class Objections {
         return back.connections().stream().allMatch(c -> down.contains(c.config()));
     }
 
-    /// A plan that sets another version brings that to the standbys too. Their restart waits for a failure at another node.
+    /// Objects to a reload of standbys that have missed the mount's version, unless the plan sets another one. They need a restart.
+    /// That starts the build too, so a failure at another node has to be repaired first.
     private Optional<Objection> missedVersion(ReloadPlan plan) {
         String version = plan.choice().version();
         List<String> standbys =

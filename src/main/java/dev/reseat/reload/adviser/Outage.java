@@ -9,52 +9,59 @@ import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.NodeRole;
+
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.TreeSet;
 
-/// Nodes that have stopped during a series, or after a failure there. Until they are back, only the way back is offered. The cure
+/// Nodes that have stopped during a series, or after a failure there. They are started before any step but the way back. The cure
 /// was tried on three nodes of OpenBao 2.7.2.
 ///
 /// @param stopped empty if only the lost quorum is known
-/// @param blamed true if one of them has got a reload or had a failure, so that the plugin may be the cause
-record Outage(List<String> stopped, boolean leaderless, boolean blamed) {
+/// @param blamed true if one of them has got a reload as a standby or had a failure, so that the plugin may be the cause
+/// @param mounts those that may be down there; empty if none is known
+record Outage(List<String> stopped, boolean leaderless, boolean blamed, List<String> mounts) {
 
     static Optional<Outage> of(Situation s) {
         Optional<ReloadEvent.Outage> seen = s.watched().flatMap(ReloadRun::outage);
-        if (seen.isPresent()) {
-            List<String> stopped = seen.get().stopped();
-            boolean blamed =
-                    stopped.isEmpty()
-                            || stopped.stream()
-                                    .anyMatch(node -> hasFailed(node, s) || wasTried(node, s));
-            return Optional.of(new Outage(stopped, seen.get().leaderless(), blamed));
-        }
-        if (!s.traits().standbysCanCrash()) {
-            return Optional.empty();
-        }
-        List<String> absent = ExpectedNodes.absent(s.now());
-        Stream<String> failed = absent.stream().filter(node -> hasFailed(node, s));
-        Stream<String> seenStopped =
-                s.runs().stream()
-                        .flatMap(run ->
-                                run.nodes().stream()
-                                        .filter(node ->
-                                                run.hasStopped(node.name()) && isRecent(run, s)))
-                        .filter(node ->
-                                absent.contains(node.name())
-                                        || isUnlisted(node, s.now().snapshot()))
-                        .map(PlannedNode::name);
-        List<String> stopped = Stream.concat(failed, seenStopped).distinct().sorted().toList();
-        if (stopped.isEmpty()) {
+        List<String> stopped = seen.map(ReloadEvent.Outage::stopped).orElseGet(() -> stoppedNow(s));
+        if (seen.isEmpty() && stopped.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(
                 new Outage(
                         stopped,
-                        false,
-                        stopped.stream()
-                                .anyMatch(node -> hasFailed(node, s) || wasTried(node, s))));
+                        seen.filter(ReloadEvent.Outage::leaderless).isPresent(),
+                        stopped.isEmpty()
+                                || stopped.stream()
+                                        .anyMatch(node -> hasFailed(node, s) || wasTried(node, s)),
+                        s.open().stream()
+                                .filter(f -> stopped.isEmpty() || stopped.contains(f.node().name()))
+                                .map(f -> f.subject(s.here()))
+                                .distinct()
+                                .toList()));
+    }
+
+    private static List<String> stoppedNow(Situation s) {
+        if (!s.traits().standbysCanCrash()) {
+            return List.of();
+        }
+        List<String> absent = ExpectedNodes.absent(s.now());
+        Set<String> stopped = new TreeSet<>();
+        absent.stream().filter(node -> hasFailed(node, s)).forEach(stopped::add);
+        for (ReloadRun run : s.runs()) {
+            for (PlannedNode node : run.nodes()) {
+                boolean concerned =
+                        isRecent(run, s) && (run.hasStopped(node.name()) || !run.finished());
+                if (concerned
+                        && (absent.contains(node.name()) || isUnlisted(node, s.now().snapshot()))) {
+                    stopped.add(node.name());
+                }
+            }
+        }
+        return List.copyOf(stopped);
     }
 
     private static boolean isRecent(ReloadRun run, Situation s) {
@@ -77,16 +84,20 @@ record Outage(List<String> stopped, boolean leaderless, boolean blamed) {
                                         && f.recentAt(s.now().snapshot().begunAt()));
     }
 
+    /// Only a standby can hide that its reload has failed, and crash later.
     private static boolean wasTried(String node, Situation s) {
         return s.runs().stream()
                 .anyMatch(run ->
                         run.placedCells()
                                 .anyMatch(p ->
-                                        p.node().name().equals(node) && run.touched(p.place())));
+                                        p.node().name().equals(node)
+                                                && p.node().role() != NodeRole.ACTIVE
+                                                && run.touched(p.place())));
     }
 
+    /// Returns true if the user can choose a step now.
     boolean allows(FollowUp step) {
-        return step.kind() == NextStep.Kind.GO_BACK && !leaderless;
+        return !leaderless && (!blamed || step.kind() == NextStep.Kind.GO_BACK);
     }
 
     /// Returns the steps outside Reseat, in their order.
@@ -95,18 +106,27 @@ record Outage(List<String> stopped, boolean leaderless, boolean blamed) {
             return List.of(ManualSteps.start(stopped));
         }
         String nodes = stopped.isEmpty() ? "each node that has stopped" : Plurals.some(stopped);
-        String cause =
-                "Look for a panic in the server log of %s: a standby crashes at a write to a mount that is down there. Fix what keeps the plugin from starting."
-                        .formatted(nodes);
-        String otherwise =
-                leaderless
-                        ? " If you can’t, stop the clients that write to that mount: then the nodes may stay up, and you can go back."
-                        : "";
         return List.of(
-                new ManualStep(ManualStep.Kind.REMOVE_CAUSE, cause + otherwise),
+                new ManualStep(
+                        ManualStep.Kind.REMOVE_CAUSE,
+                        "Look for a panic in the server log of %s: a standby crashes at a write to a mount that is down there. Fix what keeps the plugin from starting."
+                                .formatted(nodes)),
                 new ManualStep(
                         ManualStep.Kind.RESTART_SERVER,
-                        "Start and unseal %s. While the cause remains, a node can crash at every start, also after you have gone back. Then check again."
-                                .formatted(nodes)));
+                        "Start and unseal %s. %s".formatted(nodes, wayOut(mounts))));
+    }
+
+    /// Returns the notes beside a way back that is recommended before the nodes return.
+    List<String> afterGoingBack() {
+        return List.of(
+                new Objection.FailedTwice().note().orElseThrow(),
+                "Go back first, then start and unseal %s. %s"
+                        .formatted(Plurals.some(stopped), wayOut(mounts)));
+    }
+
+    /// A standby starts with the version that it last knew, also after the way back. The writes that it has missed then crash it.
+    static String wayOut(List<String> mounts) {
+        return "If a node crashes at its start, pause the clients that write to %s, start it until it stays up, and reload what is down there."
+                .formatted(mounts.isEmpty() ? "mounts of external plugins" : Plurals.some(mounts));
     }
 }

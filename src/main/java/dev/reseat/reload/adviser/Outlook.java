@@ -10,23 +10,43 @@ import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.NextStart;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Answers when the steps of a rule are the ones to recommend, once all steps have been tried out.
 record Outlook(Situation s, List<TriedStep> tried) {
 
-    /// Returns true if the new version works nowhere, or if its repair has failed too.
+    /// Returns true if nothing speaks against a step, and nothing has to come before all steps.
+    boolean allows(FollowUp step) {
+        return !refused()
+                && !waits()
+                && tried.stream().anyMatch(t -> t.step().equals(step) && t.unopposed());
+    }
+
+    /// Returns true if the version works nowhere, or if its repair has failed too.
     boolean hopeless() {
-        return !onlyTainted() && ((s.failedEverywhere() && !onlyUnsaved()) || failedTwice());
+        return !onlyTainted() && ((s.versionWorksNowhere() && !onlyUnsaved()) || failedTwice());
     }
 
     private boolean failedTwice() {
+        return (s.outage().isPresent() && s.attempts().any())
+                || tried.stream()
+                        .anyMatch(t ->
+                                t.step().kind() != Kind.GO_BACK
+                                        && t.objections().contains(new Objection.FailedTwice()));
+    }
+
+    /// Returns the manual step of a repair if a check has found that a node still can't start its program.
+    Optional<String> causeStays() {
         return tried.stream()
-                .anyMatch(t ->
-                        t.step().kind() != Kind.GO_BACK
-                                && t.objections().contains(new Objection.FailedTwice()));
+                .filter(t -> s.checkedAgain() && t.step().repairs() && t.blocked())
+                .flatMap(t -> t.first().steps().stream())
+                .filter(manual -> manual.kind() == ManualStep.Kind.REMOVE_CAUSE)
+                .map(ManualStep::text)
+                .findFirst();
     }
 
     boolean connectionsDown() {
@@ -44,18 +64,18 @@ record Outlook(Situation s, List<TriedStep> tried) {
         return connectionsDown() || connectionsUnanswered();
     }
 
-    /// Returns true if harm is left that no more urgent step repairs.
-    boolean unrepaired() {
-        return !connectionsDown() && (connectionsUnanswered() || down() || (held() && leftSet()));
+    /// Returns true if the version is hopeless or still lacks its file, if harm is left that no repair mends, or if the user has begun to go back.
+    boolean needsWayBack() {
+        boolean unrepaired = connectionsUnanswered() || down() || (held() && leftSet());
+        return hopeless()
+                || causeStays().isPresent()
+                || (unrepaired && !connectionsDown())
+                || (clear() && s.wentBack());
     }
 
     /// Returns true if nothing is down, and no objection holds the move.
     boolean clear() {
         return !connectionsOpen() && !down() && !held();
-    }
-
-    boolean givenUp() {
-        return clear() && s.wentBack();
     }
 
     /// Returns true if the move of connections has worked for one.
@@ -66,7 +86,7 @@ record Outlook(Situation s, List<TriedStep> tried) {
     }
 
     /// Returns true if the server has refused the only run, and nothing has changed. That cause has to be removed first.
-    boolean refused() {
+    private boolean refused() {
         return s.watched().filter(Recommendation::refused).isPresent()
                 && !s.scopeRefused()
                 && !down()
@@ -75,7 +95,7 @@ record Outlook(Situation s, List<TriedStep> tried) {
     }
 
     /// Returns true if no step may be recommended before a check.
-    boolean waits() {
+    private boolean waits() {
         // The count may be wrong, so a missing report is no reason to go back.
         boolean reportsMissing =
                 s.reportsUnconfirmed()
@@ -86,11 +106,11 @@ record Outlook(Situation s, List<TriedStep> tried) {
 
     /// Returns true if something needs attention, also if no step helps.
     boolean open() {
-        return !s.damage().none()
-                || connectionsDown()
-                || held()
-                || (leftSet() && s.troubled())
-                || withheld();
+        if (s.outage().isPresent() || (s.troubled() && s.unread().isPresent())) {
+            return true;
+        }
+        boolean trouble = !s.damage().none() || connectionsDown() || (leftSet() && s.troubled());
+        return !refused() && (trouble || waits() || held() || withheld());
     }
 
     /// Returns true if a way back that has an objection is all that is left after a bad run.
@@ -106,6 +126,7 @@ record Outlook(Situation s, List<TriedStep> tried) {
         return tried.stream().anyMatch(t -> t.holds(Objection.Holds.THE_MOVE));
     }
 
+    /// Returns true if a mount is set to a version that it doesn't run, which its next restart would start.
     private boolean leftSet() {
         boolean seen =
                 s.watched().stream()

@@ -10,6 +10,7 @@ import dev.reseat.text.Plurals;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.FailedReload;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +40,9 @@ record Preparations(Situation s, StepPlanner planner) {
                             all.add(
                                     new ManualStep(
                                             ManualStep.Kind.REMOVE_CAUSE, c.text(), c.command())));
+        }
+        if (step.kind() != Kind.GO_BACK) {
+            s.outage().ifPresent(outage -> all.addAll(0, outage.cure()));
         }
         for (Check unseen : plan.unseenNodeChecks()) {
             all.add(
@@ -108,7 +112,7 @@ record Preparations(Situation s, StepPlanner planner) {
         }
         // A successful repair shows that the cause is gone, unless a mount is down elsewhere.
         boolean mended = !s.troubled() && s.damage().none() && noneDown(reload.mounts());
-        if (mended || s.onlyUnanswered()) {
+        if (mended || (s.onlyUnanswered() && s.damage().none())) {
             return Needed.NOTHING;
         }
         ProgramFiles found = planner.files(s.run(), plan);

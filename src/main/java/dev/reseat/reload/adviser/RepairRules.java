@@ -9,13 +9,16 @@ import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.ServerTraits.Standbys;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -28,16 +31,24 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Proposes steps for mounts that don't work, or may not. Each rule is in the list of [Adviser].
+/// Proposes steps for mounts that don't work, or may not. Its rules are in the list of [Adviser].
 final class RepairRules {
 
     private RepairRules() {}
 
     /// Makes another node active. A reload would bring mounts back only until they can't save either.
-    static List<FollowUp> cannotSave(Situation s) {
+    static List<FollowUp> stepDown(Situation s) {
+        // A mount that is also down on a standby has that as its state.
+        Set<MountLocation> rows =
+                s.now().snapshot().external().rows().stream()
+                        .filter(ExternalMounts.Row::cannotSave)
+                        .map(ExternalMounts.Row::mount)
+                        .collect(Collectors.toSet());
         Stream<MountPath> shown =
                 s.mounts().stream()
-                        .filter(a -> a.state() instanceof MountState.CannotSave)
+                        .filter(a ->
+                                a.state() instanceof MountState.CannotSave
+                                        || rows.contains(a.location()))
                         .map(a -> a.mount().path());
         Stream<MountPath> seen =
                 s.watched().stream()
@@ -55,22 +66,51 @@ final class RepairRules {
                         Kind.STEP_DOWN, unsaved, ReloadScope.LOCAL, List.of(active.get()), null));
     }
 
-    /// Reloads what is down, at its nodes.
-    static List<FollowUp> down(Situation s) {
-        return needsGlobal(s) ? List.of() : s.following(atTheirNodes(s));
+    /// Reloads what has failed, by the strongest evidence that there is. Weaker evidence waits, because a repair restarts the
+    /// same process.
+    static List<FollowUp> reload(Situation s) {
+        List<FollowUp> steps = ofSeries(s);
+        if (!steps.isEmpty() || hasOtherRepair(s)) {
+            return steps;
+        }
+        steps = halfStarted(s);
+        if (steps.isEmpty()) {
+            steps = StateRules.broken(s);
+        }
+        return steps.isEmpty() ? doubted(s) : steps;
     }
 
-    /// Reloads what is down on Vault Enterprise, unless it is retried.
-    static List<FollowUp> downOnEnterprise(Situation s, List<FollowUp> urgent) {
-        if (!needsGlobal(s)) {
+    /// Returns true if something is left to repair.
+    static boolean any(Situation s) {
+        return hasOtherRepair(s) || !reload(s).isEmpty();
+    }
+
+    private static boolean hasOtherRepair(Situation s) {
+        return !stepDown(s).isEmpty()
+                || !ConnectionRules.retry(s).isEmpty()
+                || !ConnectionRules.reopen(s).isEmpty();
+    }
+
+    /// Reloads what a series has left down at its nodes, and retries what has failed otherwise.
+    private static List<FollowUp> ofSeries(Situation s) {
+        if (!s.hasSeries()) {
             return List.of();
         }
-        Set<MountPath> mounts = new TreeSet<>(s.down(_ -> true));
-        mounts.addAll(Situation.mountsOf(atTheirNodes(s)));
-        mounts.removeAll(Situation.mountsOf(urgent));
-        return mounts.isEmpty()
-                ? List.of()
-                : s.following(List.of(NextStep.healGlobally(List.copyOf(mounts))));
+        boolean global = needsGlobal(s);
+        List<FollowUp> steps = new ArrayList<>(global ? List.of() : s.following(atTheirNodes(s)));
+        Set<MountPath> covered = Situation.mountsOf(steps);
+        covered.addAll(Situation.mountsOf(stepDown(s)));
+        steps.addAll(MoveRules.retry(s, covered));
+        if (global) {
+            Set<MountPath> down = new TreeSet<>(s.down(_ -> true));
+            down.addAll(Situation.mountsOf(atTheirNodes(s)));
+            down.removeAll(covered);
+            down.removeAll(Situation.mountsOf(steps));
+            if (!down.isEmpty()) {
+                steps.addAll(s.following(List.of(NextStep.healGlobally(List.copyOf(down)))));
+            }
+        }
+        return steps;
     }
 
     /// Only a global reload brings reports, and reaches the standbys that a failed request has missed.
@@ -80,17 +120,17 @@ final class RepairRules {
                 || (plan.stepsDown() && plan.traits().standbys() == Standbys.SHOW_REPLICATED_STATE);
     }
 
-    /// Reloads neighbors whose start has failed. Other repairs come first, because they restart the same process.
-    static List<FollowUp> halfStarted(Situation s, List<FollowUp> urgent) {
-        return urgent.isEmpty()
+    /// Reloads the neighbors that respond, although a series has seen their start fail.
+    private static List<FollowUp> halfStarted(Situation s) {
+        return s.hasSeries()
                 ? s.following(remembered(s, s.openHere().filter(FailedReload::halfStarted)))
                 : List.of();
     }
 
-    /// Reloads doubted mounts once nothing else restarts their process. That is one step, because a doubt keeps no series going.
-    static List<FollowUp> doubted(Situation s, List<FollowUp> urgent) {
+    /// Reloads the neighbors that may have failed unseen, once the move is done. All share one step, because the series ends with it.
+    private static List<FollowUp> doubted(Situation s) {
         List<NextStep> each = remembered(s, s.openHere().filter(FailedReload::doubted));
-        if (each.isEmpty() || !urgent.isEmpty() || MoveRules.unfinished(s)) {
+        if (each.isEmpty() || !MoveRules.rest(s).isEmpty()) {
             return List.of();
         }
         List<MountPath> mounts = Situation.mountsOf(each).stream().sorted().toList();
@@ -113,7 +153,7 @@ final class RepairRules {
             steps = remembered(s, s.openHere().filter(f -> isStillDown(f, s.now())));
         }
         if (steps.isEmpty()) {
-            steps = remembered(s, followers(s));
+            steps = remembered(s, failedAtOtherNodes(s));
         }
         Set<MountPath> planned =
                 s.run().plan().mounts().stream()
@@ -189,9 +229,9 @@ final class RepairRules {
                 && now.mount(failure.mount().path()).filter(Assessed::down).isPresent();
     }
 
-    /// Finds the failures of a repaired mount that still stand at other nodes, such as standbys that followed a failed
-    /// initialization. Waits for that repair, because a failure would take the mount down there.
-    private static Stream<FailedReload> followers(Situation s) {
+    /// Finds the failures that a mount still has at other nodes, once its repair at one node has succeeded. Before that, a reload
+    /// there could fail too, and take down a mount that responds.
+    private static Stream<FailedReload> failedAtOtherNodes(Situation s) {
         if (s.series().earlier().isEmpty() || s.troubled()) {
             return Stream.empty();
         }

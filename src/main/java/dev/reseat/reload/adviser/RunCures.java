@@ -24,6 +24,7 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.NextStart;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -42,6 +43,7 @@ final class RunCures {
     private final Damage damage;
     private final RunFailures failures;
     private final Assessment now;
+    private final List<FailedReload> open;
     private final ConnectionResults connections;
 
     RunCures(Situation s) {
@@ -51,6 +53,7 @@ final class RunCures {
         this.damage = s.damage();
         this.failures = new RunFailures(run, damage);
         this.now = s.now();
+        this.open = s.open();
         this.connections = s.connections();
     }
 
@@ -205,12 +208,28 @@ final class RunCures {
                 "");
     }
 
+    /// Names the nodes of the failure that a step repairs. The step itself may take all nodes in turn. Empty if only a
+    /// report without a name tells of it.
     private List<String> nodesToRepair(NextStep repair) {
+        Set<String> failed = new LinkedHashSet<>(failures.failedNodes());
+        failed.addAll(damage.nodes());
+        run.reports().failedSenders().stream()
+                .filter(names(plan.nodes())::contains)
+                .forEach(failed::add);
         if (!repair.nodes().isEmpty()) {
-            return repair.nodes().stream().map(PlannedNode::name).toList();
+            open.stream()
+                    .filter(f -> !f.unanswered() && repair.mounts().contains(f.mount().path()))
+                    .forEach(f -> failed.add(f.node().name()));
+            failed.retainAll(names(repair.nodes()));
         }
-        List<String> failed = failures.failedNodes();
-        return failed.isEmpty() ? plan.nodes().stream().map(PlannedNode::name).toList() : failed;
+        if (failed.isEmpty() && run.reportedErrors() == 0) {
+            return names(repair.nodes().isEmpty() ? plan.nodes() : repair.nodes());
+        }
+        return failed.stream().sorted().toList();
+    }
+
+    private static List<String> names(List<PlannedNode> nodes) {
+        return nodes.stream().map(PlannedNode::name).toList();
     }
 
     private Optional<Advice> explain(String message, Optional<String> file) {
@@ -224,7 +243,7 @@ final class RunCures {
 
     private String named(List<String> nodes) {
         List<String> suspects = run.reports().suspects();
-        if (!suspects.isEmpty() && nodes.containsAll(suspects)) {
+        if (nodes.isEmpty() || (!suspects.isEmpty() && nodes.containsAll(suspects))) {
             return "each node that has failed";
         }
         return nodes.size() <= NAMED ? String.join(", ", nodes) : Plurals.of(nodes.size(), "node");

@@ -25,6 +25,7 @@ import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.ServerTraits;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -48,6 +49,8 @@ final class Situation {
     private final Damage damage;
     private final ConnectionResults connections;
     private final List<PlannedMount> moved;
+    private final FailedAttempts attempts;
+    private final Optional<Outage> outage;
 
     private Situation(
             Assessment now,
@@ -68,19 +71,28 @@ final class Situation {
                         .map(ConnectionResults::of)
                         .orElse(new ConnectionResults(List.of(), List.of()));
         this.moved = series.map(WayBack::moved).orElse(List.of());
+        this.attempts =
+                new FailedAttempts(
+                        series.map(s ->
+                                        s.failedBefore(now)
+                                                .filter(f -> f.recentAt(now.snapshot().begunAt()))
+                                                .toList())
+                                .orElse(List.of()),
+                        runs());
+        this.outage = Outage.of(this);
     }
 
     /// Describes the end of a run. The states of its mounts count if they were read since, and the series has had trouble.
-    static Situation after(RunSeries series, Assessment now) {
+    static Situation after(RunSeries series, Assessment now, PastRuns past) {
         ReloadRun run = series.last();
         Optional<Instant> read = now.snapshot().everywhere().whenRead();
         boolean current =
                 read.filter(at -> run.endedAt().filter(at::isAfter).isPresent()).isPresent();
         List<Assessed> mounts =
                 current && !series.isOneGoodRun()
-                        ? Adviser.needingAttention(now, series.paths())
+                        ? Adviser.needingAttention(now, series.paths(now))
                         : List.of();
-        return new Situation(now, mounts, Optional.of(series), true, PastRuns.NONE);
+        return new Situation(now, mounts, Optional.of(series), true, past);
     }
 
     /// Describes mounts by a reading, with the series that has left them so, if there is one.
@@ -204,6 +216,38 @@ final class Situation {
 
     ConnectionResults connections() {
         return connections;
+    }
+
+    /// The mounts that the series has set or changed, as they were before it.
+    List<PlannedMount> moved() {
+        return moved;
+    }
+
+    FailedAttempts attempts() {
+        return attempts;
+    }
+
+    Optional<Outage> outage() {
+        return outage;
+    }
+
+    /// Returns the manual step that comes before all others, because Reseat can't read the mounts or find the active node.
+    Optional<ManualStep> unread() {
+        return new ManualSteps(this).unread();
+    }
+
+    /// Returns true if the user has checked the last run again. A new command doesn't know of an earlier check.
+    boolean checkedAgain() {
+        return lastRun().flatMap(ReloadRun::checkedAgain).isPresent();
+    }
+
+    /// Returns true if no reload of this version is worth another attempt. A series that has moved mounts tells that by its verdict.
+    boolean versionWorksNowhere() {
+        if (!moved.isEmpty()) {
+            return failedEverywhere();
+        }
+        return !mounts.isEmpty()
+                && mounts.stream().allMatch(a -> StateRules.hasLostItsVersion(a, this));
     }
 
     /// The failures and lost answers that no success has followed.

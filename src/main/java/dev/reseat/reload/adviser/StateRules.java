@@ -13,13 +13,12 @@ import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
-import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.NextStart;
-import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.ServerTraits;
 import dev.reseat.vault.traits.ServerTraits.Standbys;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,22 +26,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
-/// Proposes steps by the state of a mount, whoever has caused it. Each rule is in the list of [Adviser].
-public final class StateRules {
+/// Proposes steps by the state of a mount, whoever has caused it. Its rules are in the list of [Adviser].
+final class StateRules {
 
     /// Limits the mounts whose history is searched for a way back.
     private static final int SEARCHED = 50;
 
     private StateRules() {}
 
-    /// Reloads what is down or has failed, unless a series has a repair or its rest reloads the mount.
-    static List<FollowUp> broken(Situation s, List<FollowUp> urgent) {
-        if (!urgent.isEmpty() || s.mounts().isEmpty()) {
+    /// Reloads what is down or has failed, unless the rest of a move reloads it anyway.
+    static List<FollowUp> broken(Situation s) {
+        if (s.mounts().isEmpty()) {
             return List.of();
         }
-        Set<MountPath> rest = s.hasSeries() ? Situation.mountsOf(MoveRules.halfDone(s)) : Set.of();
+        Set<MountPath> rest = Situation.mountsOf(MoveRules.halfDone(s));
         return reload(
                 Kind.HEAL,
                 s,
@@ -60,13 +58,20 @@ public final class StateRules {
         };
     }
 
-    /// Reloads what doesn't run its version, once nothing else is left to do.
-    static List<FollowUp> due(Situation s, List<FollowUp> urgent) {
-        if (!urgent.isEmpty() || s.mounts().isEmpty() || MoveRules.unfinished(s)) {
+    /// Reloads what doesn't run its version, once nothing needs a repair. The rest of a move, or of its way back, has its own step.
+    static List<FollowUp> due(Situation s) {
+        if (s.mounts().isEmpty() || RepairRules.any(s)) {
             return List.of();
         }
+        Set<MountPath> rest = MoveRules.rest(s);
         return reload(
-                Kind.DUE, s, a -> a.due() && !isBroken(a) && !onlyRestartHelps(a, s.traits()));
+                Kind.DUE,
+                s,
+                a ->
+                        a.due()
+                                && !rest.contains(a.mount().path())
+                                && !isBroken(a)
+                                && !onlyRestartHelps(a, s.traits()));
     }
 
     static boolean onlyRestartHelps(Assessed mount, ServerTraits traits) {
@@ -103,7 +108,7 @@ public final class StateRules {
                     case MountState.Down down when !down.everywhere() -> down.nodes();
                     case MountState.Differs differs -> differs.nodes();
                     case MountState.LastReloadFailed _ ->
-                            clearingNodes(s.now(), s.now().failuresOf(mount.location()));
+                            ClearingReload.nodes(s.now(), s.now().failuresOf(mount.location()));
                     default -> List.of();
                 };
         return s.nodes().stream()
@@ -112,32 +117,10 @@ public final class StateRules {
                 .toList();
     }
 
-    /// Names the nodes whose reload ends these failures of one mount. Empty if the usual reload does that best.
-    public static List<String> clearingNodes(Assessment now, List<FailedReload> failures) {
-        ClusterSnapshot snapshot = now.snapshot();
-        List<String> names =
-                failures.stream()
-                        .filter(f -> f.node().alone())
-                        .flatMap(f -> f.node().in(snapshot).stream())
-                        .map(Node::name)
-                        .distinct()
-                        .sorted()
-                        .toList();
-        boolean everywhere =
-                failures.stream().noneMatch(FailedReload::hides)
-                        && names.size() == snapshot.nodes().known().orElse(List.of()).size();
-        return !snapshot.traits().offersNodeByNode()
-                        || (everywhere && snapshot.traits().offersGlobal())
-                ? List.of()
-                : names;
-    }
-
-    /// Leads a mount to another version if its own works nowhere, or has left the catalog.
-    static List<FollowUp> versionLost(Situation s) {
-        return revive(
-                s,
-                searched(s, a -> a.next() instanceof NextStart.NoRow || worksNowhere(a))
-                        .filter(a -> !deservesReload(a, s)));
+    /// Returns true if a mount's version has left the catalog, or is down on all nodes and deserves no further reload.
+    static boolean hasLostItsVersion(Assessed mount, Situation s) {
+        return mount.next() instanceof NextStart.NoRow
+                || (worksNowhere(mount) && !s.hasSeries() && !deservesReload(mount, s));
     }
 
     /// A build that has run well and has failed no reload isn't to blame yet. A new active node may only lack its file.
@@ -156,23 +139,20 @@ public final class StateRules {
         return mount.state() instanceof MountState.Down down && down.everywhere() && !untried;
     }
 
-    /// Leads a mount that is down on any node to another version.
-    static List<FollowUp> back(Situation s) {
-        return revive(s, searched(s, Assessed::down));
-    }
-
-    private static Stream<Assessed> searched(Situation s, Predicate<Assessed> which) {
-        return s.mounts().stream().filter(which).filter(a -> !a.tainted()).limit(SEARCHED);
-    }
-
-    /// A series has its own way back.
-    private static List<FollowUp> revive(Situation s, Stream<Assessed> mounts) {
-        if (s.hasSeries()) {
+    /// Leads mounts that are down, have failed or can't start again to another version. A move has its own way back.
+    static List<FollowUp> otherVersion(Situation s) {
+        if (!s.moved().isEmpty() || !MoveRules.back(s).isEmpty()) {
             return List.of();
         }
+        List<Assessed> mounts =
+                s.mounts().stream()
+                        .filter(a -> a.down() || a.failed() || a.next() instanceof NextStart.NoRow)
+                        .filter(a -> !a.tainted())
+                        .limit(SEARCHED)
+                        .toList();
         Map<String, List<MountPath>> byVersion = new LinkedHashMap<>();
-        for (Assessed mount : mounts.toList()) {
-            otherVersion(mount, s)
+        for (Assessed mount : mounts) {
+            versionFor(mount, s)
                     .ifPresent(v ->
                             byVersion
                                     .computeIfAbsent(v, _ -> new ArrayList<>())
@@ -189,7 +169,7 @@ public final class StateRules {
     }
 
     /// Finds a version that a mount has run, or one that is registered in place of its own. Skips builds that have failed on it.
-    private static Optional<String> otherVersion(Assessed mount, Situation s) {
+    private static Optional<String> versionFor(Assessed mount, Situation s) {
         Assessment now = s.now();
         List<PluginBuild> builds = new ArrayList<>();
         now.snapshot().external().rows().stream()

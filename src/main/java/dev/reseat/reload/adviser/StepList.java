@@ -6,7 +6,7 @@ import dev.reseat.reload.advice.WayBack;
 import dev.reseat.reload.adviser.NextSteps.Offer;
 import dev.reseat.reload.state.RefusedScope;
 import dev.reseat.reload.state.ReloadRun;
-import dev.reseat.text.Plurals;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -24,7 +24,15 @@ record StepList(Situation s, List<TriedStep> tried) {
     /// Recommends no step.
     ///
     /// @param open true if something needs attention
-    NextSteps without(boolean open) {
+    NextSteps recommendingNone(boolean open) {
+        List<ManualStep> first = forCluster();
+        if (open && !first.isEmpty()) {
+            return new NextSteps(
+                    new Recommendation.Check(),
+                    offers(),
+                    first,
+                    tried.stream().flatMap(TriedStep::notes).distinct().toList());
+        }
         List<ManualStep> elsewhere =
                 s.watched().isEmpty()
                         ? List.of()
@@ -43,31 +51,29 @@ record StepList(Situation s, List<TriedStep> tried) {
         if (s.reportsUnconfirmed()) {
             byHand.add(ManualSteps.missingReports());
         }
+        if (byHand.isEmpty()) {
+            // A check alone would change nothing.
+            tried.stream().filter(t -> t.step().repairs()).forEach(t -> byHand.addAll(t.before()));
+        }
         return new NextSteps(
                 new Recommendation.Check(), offers(), List.copyOf(byHand), List.copyOf(notes()));
     }
 
-    /// Recommends to bring the nodes back first.
-    NextSteps waitingFor(Outage outage) {
-        return new NextSteps(
-                new Recommendation.Check(),
-                offers(),
-                outage.cure(),
-                tried.stream().flatMap(TriedStep::notes).distinct().toList());
-    }
-
-    /// Recommends to go back before the nodes return.
-    NextSteps givingUp(FollowUp back, Outage outage) {
-        List<String> notes = new ArrayList<>();
-        new Objection.FailedTwice().note().ifPresent(notes::add);
-        notes.add(
-                "Go back first, then start and unseal %s."
-                        .formatted(Plurals.some(outage.stopped())));
-        return new NextSteps(new Recommendation.Plan(back), offers(), List.of(), notes);
+    /// Lists what the cluster itself needs. Without a quorum, no token can be checked and nothing can be read.
+    private List<ManualStep> forCluster() {
+        List<ManualStep> steps = new ArrayList<>();
+        if (s.outage().filter(Outage::leaderless).isEmpty()) {
+            s.unread().ifPresent(steps::add);
+        }
+        s.outage().ifPresent(outage -> steps.addAll(outage.cure()));
+        return steps;
     }
 
     private NextSteps withNotes(Recommendation best) {
         Set<String> notes = notes();
+        if (best instanceof Recommendation.Plan(FollowUp step) && step.kind() == Kind.GO_BACK) {
+            s.outage().ifPresent(outage -> notes.addAll(outage.afterGoingBack()));
+        }
         Set<ManualStep> byHand = obstacles();
         tried.stream()
                 .flatMap(t -> t.objections().stream())
@@ -89,6 +95,9 @@ record StepList(Situation s, List<TriedStep> tried) {
 
     private Set<String> notes() {
         Set<String> notes = new LinkedHashSet<>();
+        if (s.watched().isEmpty()) {
+            UnfinishedMove.of(s).map(UnfinishedMove::sentence).ifPresent(notes::add);
+        }
         tried.forEach(t -> t.notes().forEach(notes::add));
         if (!s.hasSeries()) {
             return notes;

@@ -1,15 +1,34 @@
 package dev.reseat.reload.adviser;
 
 import dev.reseat.reload.advice.FollowUp;
+import dev.reseat.reload.advice.NextStep;
+
 import java.util.List;
 import java.util.stream.Stream;
 
 /// A proposed step, with what its plan has shown.
 ///
 /// @param first the manual steps that it needs without any objection
-/// @param blocked as in [NextSteps.Offer]
+/// @param blocked true if a node is known not to start its program
 record TriedStep(
         FollowUp step, List<Objection> objections, Preparations.Needed first, boolean blocked) {
+
+    /// Creates a step that the user can't choose.
+    static TriedStep withheld(FollowUp step, Objection why) {
+        return new TriedStep(step, List.of(why), Preparations.Needed.NOTHING, false);
+    }
+
+    TriedStep with(Objection further) {
+        return new TriedStep(
+                step,
+                Stream.concat(objections.stream(), Stream.of(further)).toList(),
+                first,
+                blocked);
+    }
+
+    boolean goesBack() {
+        return step.kind() == NextStep.Kind.GO_BACK;
+    }
 
     boolean offered() {
         return objections.stream().allMatch(Objection::leavesOffer);
@@ -36,6 +55,8 @@ record TriedStep(
     }
 
     NextSteps.Offer offer() {
-        return new NextSteps.Offer(step, before(), blocked);
+        boolean needsNode =
+                first.steps().stream().anyMatch(m -> m.kind() == ManualStep.Kind.RESTART_SERVER);
+        return new NextSteps.Offer(step, before(), blocked || needsNode);
     }
 }

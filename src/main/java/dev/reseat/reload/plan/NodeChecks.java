@@ -19,6 +19,7 @@ import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.snapshot.Raft;
 import dev.reseat.vault.traits.ServerTraits.Standbys;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -181,10 +182,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
             if (!n.unnamedStandby()
                     && nodes().stream()
                             .noneMatch(m -> m.asked().equals(n.asked()) && m.failure().isEmpty())) {
-                found.stop(
-                        Code.NODE_SILENT,
-                        List.of(n.name()),
-                        n.name() + " doesn’t answer, so it can’t be reloaded.");
+                found.stop(Code.NODE_SILENT, List.of(n.name()), silence(n));
             } else if (plan.choice().nodeByNode() && n.unseen() != null && !n.needsRestart()) {
                 found.stop(
                         Code.NODE_NOT_ALONE,
@@ -204,6 +202,16 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
                     Code.STANDBY_RELOADS_ACTIVE,
                     "On this version, a standby that starts another binary makes the active node reload too.");
         }
+    }
+
+    /// A node that an incomplete list lacks hasn't been asked.
+    private String silence(PlannedNode node) {
+        if (snapshot.nodes() instanceof Part.Known<?>
+                || nodes().stream().anyMatch(n -> n.asked().equals(node.asked()))) {
+            return node.name() + " doesn’t answer, so it can’t be reloaded.";
+        }
+        return "%s can’t be reloaded now, because Reseat can’t read the list of nodes."
+                .formatted(node.name());
     }
 
     private void restarts() {

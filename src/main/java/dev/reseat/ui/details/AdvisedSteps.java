@@ -5,6 +5,7 @@ import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextConnectionMove;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.NextStep.Kind;
+import dev.reseat.reload.advice.WayBack;
 import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.reload.adviser.MountAdvice;
 import dev.reseat.reload.adviser.NextSteps;
@@ -18,6 +19,7 @@ import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.NextStart;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -29,7 +31,7 @@ import java.util.stream.Stream;
 
 /// Shows the advice for the mounts of an item as lines and buttons. Decides nothing.
 ///
-/// @param own the mounts of the item
+/// @param own the mounts of the item that need attention
 /// @param movesOn true if a version isn't in the catalog, so that the way out may lead to a newer one
 /// @param ofAll true if all mounts of the item need attention
 record AdvisedSteps(NextSteps steps, Set<MountPath> own, boolean movesOn, boolean ofAll) {
@@ -44,10 +46,12 @@ record AdvisedSteps(NextSteps steps, Set<MountPath> own, boolean movesOn, boolea
                         .filter(Assessed::needsAttention)
                         .map(a -> a.mount().path())
                         .toList();
-        Optional<MountAdvice> advice =
-                paths.isEmpty() ? Optional.empty() : source.about(now, paths).stream().findFirst();
+        // Healthy mounts have advice too, if their move is unfinished.
+        List<MountPath> asked =
+                paths.isEmpty() ? mounts.stream().map(a -> a.mount().path()).toList() : paths;
+        Optional<MountAdvice> advice = source.about(now, asked).stream().findFirst();
         boolean movesOn =
-                advice.filter(a -> a.series().isEmpty()).isPresent()
+                advice.flatMap(MountAdvice::series).map(WayBack::moved).orElse(List.of()).isEmpty()
                         && mounts.stream().anyMatch(a -> a.next() instanceof NextStart.NoRow);
         return new AdvisedSteps(
                 advice.map(MountAdvice::steps).orElse(NextSteps.NONE),
@@ -80,7 +84,7 @@ record AdvisedSteps(NextSteps steps, Set<MountPath> own, boolean movesOn, boolea
         // The plan itself asks about unseen nodes, and the card's explanation says how a disable
         // ends.
         Stream<ManualStep> byHand =
-                steps.recommended().map(Offer::before).orElse(steps.beforeCheck()).stream()
+                steps.first().stream()
                         .filter(m -> m.kind() != ManualStep.Kind.FINISH_DISABLE)
                         .filter(m ->
                                 m.kind() != ManualStep.Kind.REACH_NODES
@@ -95,7 +99,9 @@ record AdvisedSteps(NextSteps steps, Set<MountPath> own, boolean movesOn, boolea
             String id =
                     ids.add(id(offer.step())) ? id(offer.step()) : "details-step-" + buttons.size();
             Action.Kind kind =
-                    first && steps.recommends(offer) ? Action.Kind.RECOMMENDED : Action.Kind.PLAIN;
+                    first && steps.blue().filter(offer::equals).isPresent()
+                            ? Action.Kind.RECOMMENDED
+                            : Action.Kind.PLAIN;
             buttons.add(
                     new Action(
                                     id,
@@ -123,11 +129,12 @@ record AdvisedSteps(NextSteps steps, Set<MountPath> own, boolean movesOn, boolea
                         manual.command()));
     }
 
-    /// Lists the recommended step, and the others that name a mount of the item.
+    /// Lists the recommended step, and the others that name a troubled mount of the item. An unfinished move has none, and shows all.
     private List<Offer> shown() {
         return steps.offers().stream()
                 .filter(o ->
                         steps.recommends(o)
+                                || own.isEmpty()
                                 || (o.step() instanceof NextStep step
                                         && !Collections.disjoint(step.mounts(), own)))
                 .limit(BUTTONS)

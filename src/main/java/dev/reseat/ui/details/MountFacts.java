@@ -18,6 +18,7 @@ import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.NodeReports;
 import dev.reseat.vault.snapshot.ProcessKey;
 import dev.reseat.vault.traits.ServerTraits;
+
 import java.util.List;
 import java.util.Optional;
 
@@ -106,7 +107,7 @@ record MountFacts(
                         identity.titled(Messages.text("details.mount")),
                         settings,
                         databases)
-                : List.of(identity, settings, nodes, databases);
+                : List.of(unfinished(panel), identity, settings, nodes, databases);
     }
 
     /// Returns true if the explanation comes before the facts. What the token can't tell is no problem of the mount.
@@ -159,6 +160,11 @@ record MountFacts(
                 Card.headline("details-why", Tone.NEUTRAL, reasoning.question())
                         .with(explanation.lines());
         return advice.addTo(card, panel, first, reasoning.answer());
+    }
+
+    /// Returns the steps for a healthy mount; an empty card unless its move is unfinished.
+    private Card unfinished(Panel panel) {
+        return advice.addTo(Card.section("details-unfinished", ""), panel, first, "");
     }
 
     private static TextLine line(Reason reason) {

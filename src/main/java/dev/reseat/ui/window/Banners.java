@@ -3,6 +3,7 @@ package dev.reseat.ui.window;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.RunName;
+import dev.reseat.reload.adviser.UnfinishedMove;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.StepState;
@@ -29,6 +30,10 @@ import dev.reseat.ui.text.VerdictBadge;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Node;
+
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -37,8 +42,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import javafx.beans.property.ReadOnlyObjectProperty;
-import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /// The messages below the screens, the most serious first. A closed message stays hidden until its text changes.
 final class Banners {
@@ -53,6 +56,8 @@ final class Banners {
     private final ExternalRequest asked;
     private final Consumer<RunId> open;
     private final BackgroundRuns background;
+
+    private final Set<RunId> closedMoves = new HashSet<>();
     private final Set<Notice> closed = new HashSet<>();
     private final ReadOnlyObjectWrapper<List<Card>> cards = new ReadOnlyObjectWrapper<>(List.of());
 
@@ -69,6 +74,7 @@ final class Banners {
         this.background = model.services().windows().background();
         Stream.of(
                         asked.askedProperty(),
+                        model.unfinishedProperty(),
                         background.allProperty(),
                         background.unreadableProperty(),
                         model.connectionProperty(),
@@ -121,10 +127,43 @@ final class Banners {
         List<Notice> unread = unread();
         closed.retainAll(unread);
         unread.stream().filter(n -> !closed.contains(n)).map(this::closable).forEach(all::add);
+        unfinishedMoves().forEach(all::add);
         if (open.isEmpty()) {
             withoutRoute().ifPresent(all::add);
         }
         return all;
+    }
+
+    /// Leaves them out while a run is shown or a failure has a banner, because both lead to the same steps.
+    private Stream<Card> unfinishedMoves() {
+        boolean runShown = model.snapshots().mounts().runProperty().get().isPresent();
+        boolean failed =
+                model.snapshots()
+                        .shownProperty()
+                        .get()
+                        .filter(now -> now.down() + now.failed() == 0)
+                        .isEmpty();
+        return runShown || failed
+                ? Stream.empty()
+                : model.unfinishedProperty().get().stream()
+                        .filter(move -> !closedMoves.contains(move.run()))
+                        .map(this::moveBanner);
+    }
+
+    private Card moveBanner(UnfinishedMove move) {
+        DetailsTarget first = new DetailsTarget.OfMount(move.waiting().getFirst());
+        Runnable close =
+                () -> {
+                    closedMoves.add(move.run());
+                    update();
+                };
+        return Card.banner("window-unfinished", Tone.NEUTRAL, move.sentence())
+                .with(
+                        Action.plain(
+                                "window-unfinished-open",
+                                Messages.text("shell.unfinished.open"),
+                                () -> model.detailsHistory().open(first)),
+                        Action.close("window-unfinished-close", close));
     }
 
     /// Offers a route where standbys run plugins. Elsewhere the active node alone has results, and standbys pass requests on to it.

@@ -19,6 +19,7 @@ import dev.reseat.ui.reload.leave.LeaveModel;
 import dev.reseat.ui.reload.leave.LeaveView;
 import dev.reseat.ui.reload.model.ReloadModel;
 import dev.reseat.ui.reload.model.ReloadState;
+import dev.reseat.ui.reload.model.UnfinishedMovesModel;
 import dev.reseat.ui.reload.model.WindowSession;
 import dev.reseat.ui.reload.plan.ConfirmRehearsalView;
 import dev.reseat.ui.reload.plan.ConfirmView;
@@ -30,14 +31,16 @@ import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.vault.plugins.MountLocation;
-import java.time.ZoneId;
-import java.util.List;
-import java.util.Optional;
+
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
+
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
 
 /// The window's reload views: the side panel, the Results screen and the dialogs. Each view is created on first use.
 public final class ReloadFeature {
@@ -47,6 +50,7 @@ public final class ReloadFeature {
     private final HistoryModel history;
     private final NewVersionModel newVersion;
     private final CopyModel copies;
+
     private final Lazy<ReloadPanelView> panel;
     private final Lazy<ResultsView> results;
     private Optional<Workspace> workspace = Optional.empty();
@@ -69,6 +73,12 @@ public final class ReloadFeature {
                         connection,
                         () -> reload.stateProperty().get().run().map(r -> r.run().plan().id()),
                         () -> showPastRun(window));
+        // The details know what the page of a run has asked the nodes.
+        reload.nextSteps()
+                .listedProperty()
+                .addListener((_, _, _) -> window.details().adviseAgain());
+        window.unfinishedProperty()
+                .bind(new UnfinishedMovesModel(session, services.threads()).movesProperty());
         this.leave = new LeaveModel(reload);
         this.token =
                 new KeepTokenModel(

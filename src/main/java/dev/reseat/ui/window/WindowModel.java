@@ -1,6 +1,7 @@
 package dev.reseat.ui.window;
 
 import dev.reseat.profile.SavedConnection;
+import dev.reseat.reload.adviser.UnfinishedMove;
 import dev.reseat.session.Connection;
 import dev.reseat.ui.board.model.BoardModel;
 import dev.reseat.ui.changes.ChangesModel;
@@ -27,16 +28,19 @@ import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.signin.OfferedSettings;
 import dev.reseat.vault.signin.SignIn;
 import dev.reseat.vault.snapshot.Assessment;
-import java.time.Clock;
-import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
+
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
+
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// The window's state without its scene graph: connection, current screen and the models of all screens.
 public final class WindowModel {
@@ -55,6 +59,8 @@ public final class WindowModel {
     private final PluginsModel plugins;
     private final NodesModel nodes;
     private final DetailsModel details;
+    private final ObjectProperty<List<UnfinishedMove>> unfinished =
+            new SimpleObjectProperty<>(List.of());
     private final PaletteModel palette;
     private final NamespaceNavigation navigation;
     private final NodeAddresses addresses;
@@ -412,5 +418,9 @@ public final class WindowModel {
 
     public NodesModel nodes() {
         return nodes;
+    }
+
+    ObjectProperty<List<UnfinishedMove>> unfinishedProperty() {
+        return unfinished;
     }
 }

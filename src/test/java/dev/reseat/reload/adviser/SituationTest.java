@@ -9,6 +9,7 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.vault.snapshot.Assessment;
+
 import org.junit.jupiter.api.Test;
 
 class SituationTest {
@@ -20,7 +21,10 @@ class SituationTest {
         assertEquals(Verdict.Word.FAILED, runs.sent(0).done(0).takenOver("bao-0").closed().word());
 
         assertFalse(
-                Situation.after(RunSeries.of(runs.run()), Assessment.of(SampleCluster.reachable()))
+                Situation.after(
+                                RunSeries.of(runs.run()),
+                                Assessment.of(SampleCluster.reachable()),
+                                PastRuns.NONE)
                         .failedEverywhere());
     }
 }

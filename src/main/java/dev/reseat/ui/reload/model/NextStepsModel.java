@@ -11,14 +11,15 @@ import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
+
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
+
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Plans the next steps of the shown run in the background, again for each snapshot. FX thread only.
 public final class NextStepsModel {
@@ -91,12 +92,11 @@ public final class NextStepsModel {
 
     private static NextSteps waiting(ReloadRun run) {
         boolean trouble = AttentionNeeded.after(run) || !Damage.of(run).none();
-        List<String> notes = trouble ? List.of(Messages.text("run.next.waiting")) : List.of();
-        return new NextSteps(new Recommendation.Nothing(), List.of(), List.of(), notes);
+        return trouble ? NextSteps.saying(Messages.text("run.next.waiting")) : NextSteps.NONE;
     }
 
     private void answer(Question q) {
-        show(q, q.session().nextSteps(q.session().series(q.run()), q.now()).pressable(q.run()));
+        show(q, q.session().nextSteps(q.session().series(q.run()), q.now()));
         threads.fx()
                 .execute(() ->
                         open &=

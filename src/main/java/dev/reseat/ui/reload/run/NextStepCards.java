@@ -25,6 +25,7 @@ import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -60,12 +61,14 @@ final class NextStepCards {
         Card card =
                 Card.section("reload-next", "")
                         .with(TextLine.plain(String.join(" ", next.notes())));
-        if (next.best() instanceof Recommendation.Check) {
+        Optional<Offer> blue = next.blue();
+        if (next.best() instanceof Recommendation.Check
+                || (next.recommended().isPresent() && blue.isEmpty())) {
             String text =
                     Messages.text(now.checking() ? "reload.checkAgain.busy" : "reload.checkAgain");
             Action check = Action.recommended("reload-check-again", text, actions.checkAgain());
             card = card.with(TextLine.muted(now.known() ? "" : Messages.text("past.note")));
-            card = card.with(lines(next.beforeCheck(), check));
+            card = card.with(lines(next.first(), check));
         }
         if (next.best() instanceof Recommendation.Later(RunId later)) {
             card =
@@ -77,11 +80,10 @@ final class NextStepCards {
                                             Messages.text("run.later"),
                                             () -> actions.open().accept(later))));
         }
-        Optional<Offer> best = next.recommended();
-        card = best.isEmpty() ? card : card.with(lines(best.get().before(), button(best.get())));
+        card = blue.isEmpty() ? card : card.with(lines(next.first(), button(blue.get())));
         List<Card> cards = new ArrayList<>(List.of(card));
         for (Offer offer : next.offers()) {
-            if (!next.recommends(offer) && !folded().contains(offer)) {
+            if (!isBlue(offer) && !folded().contains(offer)) {
                 cards.add(other("run-other-" + cards.size(), "", offer));
             }
         }
@@ -113,7 +115,7 @@ final class NextStepCards {
     /// Leaves out the manual steps that stand above the blue button already. After a good end it leaves out those of the way back,
     /// because a numbered list would read as advice to go back. Its plan warns by itself.
     private Card other(String id, String title, Offer offer) {
-        List<ManualStep> said = next.recommended().map(Offer::before).orElse(next.beforeCheck());
+        List<ManualStep> said = next.first();
         boolean done = next.best() instanceof Recommendation.Nothing;
         boolean plain = said.containsAll(offer.before()) || (done && offer.kind() == Kind.GO_BACK);
         boolean instead = !plain && !done && title.isEmpty();
@@ -163,10 +165,14 @@ final class NextStepCards {
                     case NextConnectionMove move -> words(move);
                 };
         Action button =
-                next.recommends(offer)
+                isBlue(offer)
                         ? Action.recommended(id(offer), words, plans)
                         : Action.plain(id(offer), words, plans);
         return button.shortened(now.names());
+    }
+
+    private boolean isBlue(Offer offer) {
+        return next.blue().filter(offer::equals).isPresent();
     }
 
     private String id(Offer offer) {
