@@ -100,6 +100,7 @@ public final class LivingCluster extends PartialCluster {
     private List<Report> reports = List.of();
     private int silentProbes;
     private boolean writing;
+    private boolean showsPrograms;
     private boolean electing;
     private final Set<String> crashedOn = new HashSet<>();
     private final Map<String, DatabaseConnection> connections = new TreeMap<>();
@@ -144,6 +145,11 @@ public final class LivingCluster extends PartialCluster {
     /// Lets a standby crash as soon as a reload fails there, as a client's write makes it.
     public synchronized void crashStandbys() {
         crashing = true;
+    }
+
+    /// Lets the token read catalog entries, so that each node answers questions about its programs.
+    public synchronized void showPrograms() {
+        showsPrograms = true;
     }
 
     /// Lets clients write or pause. While they write, a standby that has crashed does so again at each start with its cause.
@@ -687,6 +693,9 @@ public final class LivingCluster extends PartialCluster {
     @Override
     public synchronized Part<PluginProgram> readProgram(
             NodeAddress node, PluginType type, String plugin, String version) {
+        if (!showsPrograms) {
+            return Example.denied("sudo on sys/plugins/catalog");
+        }
         PluginBuild build = Example.build(version);
         if (troubles.containsKey(name(node))) {
             return new Part.Unreadable<>(Example.refused());

@@ -410,12 +410,6 @@ class AdviceLawsTest {
 
     private static void assertHolds(Law law) {
         List<String> broken = BROKEN.getOrDefault(law, List.of());
-        if (System.getProperty("dump") != null)
-            try {
-                java.nio.file.Files.writeString(
-                        Path.of("/tmp/q/laws-" + law), String.join("\n", broken));
-            } catch (java.io.IOException e) {
-            }
         assertEquals(
                 "",
                 broken.stream().limit(3).collect(Collectors.joining("\n")),

@@ -110,6 +110,9 @@ final class SeededDay {
         if (random.nextInt(4) > 0) {
             cluster.handOver();
         }
+        if (random.nextInt(4) > 0) {
+            cluster.showPrograms();
+        }
         boolean crashes = traits.standbysCanCrash() && random.nextInt(3) > 0;
         if (crashes) {
             cluster.crashStandbys();
