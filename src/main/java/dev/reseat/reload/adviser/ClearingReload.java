@@ -17,7 +17,7 @@ import java.util.Optional;
 /// @param retried the run to retry instead, because a reload of the engine would also reopen the connections that work
 public record ClearingReload(MountLocation mount, List<String> nodes, Optional<RunId> retried) {
 
-    /// @param failures the newest first
+    /// Finds it for the failures of one mount, of which the newest comes first.
     public static ClearingReload of(Assessment now, List<FailedReload> failures) {
         FailedReload newest = failures.getFirst();
         if (!newest.ofConnection()) {
