@@ -191,6 +191,7 @@ final class Objections {
     /// A mount that needs attention needs a step, whatever the user has intended.
     private Optional<Objection> mayBeIntended(FollowUp step, ReloadPlan plan) {
         if (step.kind() != Kind.CONTINUE
+                || s.moved().isEmpty()
                 || !Adviser.needingAttention(s.now(), Situation.mountsOf(List.of(step)))
                         .isEmpty()) {
             return Optional.empty();
