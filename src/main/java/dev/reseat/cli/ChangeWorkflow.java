@@ -30,7 +30,6 @@ import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -7,15 +7,13 @@ import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
-
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Adds to `status` the failed reloads that the history knows. The document also names the reload that would clear each.
 record FailureReport(Invocation call, ClusterOptions where, Connection on, Assessment now) {

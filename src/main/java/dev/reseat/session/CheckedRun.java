@@ -16,7 +16,6 @@ import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.reload.verdict.ReloadResults;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.snapshot.Assessment;
-
 import java.util.List;
 
 /// An ended run and the cluster since, for a user who can't ask for another check.

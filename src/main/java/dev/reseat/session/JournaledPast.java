@@ -12,7 +12,6 @@ import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.FailedReload;
-
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

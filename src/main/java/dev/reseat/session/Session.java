@@ -41,9 +41,6 @@ import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.wave.Wave;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -59,6 +56,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// One connection to one cluster, and the only way to change anything there. Every rule that makes a change safe is checked here,
 /// whether the window, the command line or a test asks. Thread-safe. Methods that talk to a server block, and say so.

@@ -5,7 +5,6 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.adviser.ProgramFiles;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
 import dev.reseat.reload.state.ReloadRun;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -5,11 +5,9 @@ import dev.reseat.session.CheckedRun;
 import dev.reseat.session.ExitCode;
 import dev.reseat.session.Session;
 import dev.reseat.vault.address.Tunnel;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Prints the next steps of another's run as JSON, as if `reseat reload --yes` had carried it out. It signs in before that run, so
 /// it loses the same node and the same token.

@@ -27,9 +27,6 @@ import dev.reseat.vault.address.Site;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.PluginBuild;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,6 +37,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// Runs whose events a test adds one by one. Nothing is sent.
 public final class FakeRuns implements Runs {

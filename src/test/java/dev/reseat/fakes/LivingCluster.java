@@ -33,7 +33,6 @@ import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.snapshot.Replication;
 import dev.reseat.vault.snapshot.TokenFacts;
 import dev.reseat.vault.traits.ServerTraits;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -11,13 +11,11 @@ import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
-
-import tools.jackson.databind.JsonNode;
-
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 
 /// One of the `next` steps that a command prints, and the choice that its arguments make.
 record PrintedCommand(

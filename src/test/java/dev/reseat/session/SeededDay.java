@@ -28,9 +28,6 @@ import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.traits.ServerTraits;
 import dev.reseat.vault.traits.ServerTraits.Standbys;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +35,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// A move on three fake nodes, with the trouble that a seed chooses. Each session is a new command.
 final class SeededDay {

@@ -14,7 +14,6 @@ import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
-
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

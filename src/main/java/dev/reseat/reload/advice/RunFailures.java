@@ -17,7 +17,6 @@ import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
-
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

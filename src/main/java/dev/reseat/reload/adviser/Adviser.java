@@ -10,7 +10,6 @@ import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.FailedReload;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

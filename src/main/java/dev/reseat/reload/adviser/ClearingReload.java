@@ -7,7 +7,6 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.Node;
-
 import java.util.List;
 import java.util.Optional;
 

@@ -9,7 +9,6 @@ import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.MountState;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

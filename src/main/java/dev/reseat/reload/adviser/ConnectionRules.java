@@ -12,7 +12,6 @@ import dev.reseat.reload.advice.Repair;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.plugins.MountPath;
-
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

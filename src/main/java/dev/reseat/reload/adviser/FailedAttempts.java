@@ -9,7 +9,6 @@ import dev.reseat.reload.verdict.ReloadResults;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.FailedReload;
-
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

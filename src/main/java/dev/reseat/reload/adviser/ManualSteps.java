@@ -18,7 +18,6 @@ import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.MissedVersion;
 import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.Node;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

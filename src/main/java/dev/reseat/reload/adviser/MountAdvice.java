@@ -5,7 +5,6 @@ import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
-
 import java.util.List;
 import java.util.Optional;
 

@@ -22,7 +22,6 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.MountState;
-
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;

@@ -5,7 +5,6 @@ import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.state.ReloadRun;
-
 import java.util.List;
 import java.util.Optional;
 

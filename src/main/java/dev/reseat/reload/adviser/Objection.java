@@ -4,7 +4,6 @@ import dev.reseat.text.Plurals;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.FailedReload;
-
 import java.util.List;
 import java.util.Optional;
 

@@ -19,7 +19,6 @@ import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
 import dev.reseat.vault.snapshot.NextStart;
-
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -10,7 +10,6 @@ import dev.reseat.text.Plurals;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.NodeRole;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

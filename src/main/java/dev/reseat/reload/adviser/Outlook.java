@@ -10,7 +10,6 @@ import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.NextStart;
-
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

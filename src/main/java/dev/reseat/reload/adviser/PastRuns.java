@@ -5,7 +5,6 @@ import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
-
 import java.util.List;
 import java.util.Optional;
 

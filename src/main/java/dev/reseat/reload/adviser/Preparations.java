@@ -10,7 +10,6 @@ import dev.reseat.text.Plurals;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.FailedReload;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -18,7 +18,6 @@ import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.ServerTraits.Standbys;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

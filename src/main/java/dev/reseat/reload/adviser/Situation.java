@@ -25,7 +25,6 @@ import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.ServerTraits;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -18,7 +18,6 @@ import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.traits.ServerTraits;
 import dev.reseat.vault.traits.ServerTraits.Standbys;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -6,7 +6,6 @@ import dev.reseat.reload.advice.WayBack;
 import dev.reseat.reload.adviser.NextSteps.Offer;
 import dev.reseat.reload.state.RefusedScope;
 import dev.reseat.reload.state.ReloadRun;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

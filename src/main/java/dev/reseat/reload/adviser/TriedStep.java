@@ -2,7 +2,6 @@ package dev.reseat.reload.adviser;
 
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep;
-
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -10,7 +10,6 @@ import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.NextStart;
-
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

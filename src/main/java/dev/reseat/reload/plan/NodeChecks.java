@@ -19,7 +19,6 @@ import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.snapshot.Raft;
 import dev.reseat.vault.traits.ServerTraits.Standbys;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

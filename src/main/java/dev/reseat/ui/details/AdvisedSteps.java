@@ -19,7 +19,6 @@ import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.NextStart;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

@@ -18,7 +18,6 @@ import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.NodeReports;
 import dev.reseat.vault.snapshot.ProcessKey;
 import dev.reseat.vault.traits.ServerTraits;
-
 import java.util.List;
 import java.util.Optional;
 

@@ -30,10 +30,6 @@ import dev.reseat.ui.text.VerdictBadge;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Node;
-
-import javafx.beans.property.ReadOnlyObjectProperty;
-import javafx.beans.property.ReadOnlyObjectWrapper;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -42,6 +38,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /// The messages below the screens, the most serious first. A closed message stays hidden until its text changes.
 final class Banners {

@@ -31,16 +31,14 @@ import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.vault.plugins.MountLocation;
-
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
-
-import java.time.ZoneId;
-import java.util.List;
-import java.util.Optional;
 
 /// The window's reload views: the side panel, the Results screen and the dialogs. Each view is created on first use.
 public final class ReloadFeature {

@@ -9,7 +9,6 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.vault.snapshot.Assessment;
-
 import org.junit.jupiter.api.Test;
 
 class SituationTest {

@@ -11,7 +11,6 @@ import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeReports;
-
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;

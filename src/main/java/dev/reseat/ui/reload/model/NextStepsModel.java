@@ -11,15 +11,13 @@ import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
-
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
-
-import java.time.Instant;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Plans the next steps of the shown run in the background, again for each snapshot. FX thread only.
 public final class NextStepsModel {

@@ -6,11 +6,9 @@ import dev.reseat.ui.state.FxValue;
 import dev.reseat.ui.state.LatestOnlyWorker;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.vault.snapshot.Assessment;
-
-import javafx.beans.property.ReadOnlyObjectProperty;
-
 import java.util.List;
 import java.util.Optional;
+import javafx.beans.property.ReadOnlyObjectProperty;
 
 /// Finds the unfinished moves in the background, again for each snapshot. FX thread only.
 public final class UnfinishedMovesModel {

@@ -25,7 +25,6 @@ import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

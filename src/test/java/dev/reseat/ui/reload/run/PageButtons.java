@@ -11,7 +11,6 @@ import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.reload.model.RunSituation;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.vault.snapshot.Assessment;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
