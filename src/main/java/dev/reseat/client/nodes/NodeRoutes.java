@@ -349,9 +349,13 @@ final class NodeRoutes {
         if (inPods || active.asked().equals(typed)) {
             return active;
         }
+        Way way =
+                active.trouble() instanceof VaultFailure.NotAccepted
+                        ? Way.UNACCEPTED
+                        : Way.BALANCED;
         return identifier.balances(typed)
                         || at(NodeList.unnamed(typed, NodeRole.UNKNOWN), known).active()
-                ? reached(active, typed, Way.BALANCED)
+                ? reached(active, typed, way)
                 : active;
     }
 

@@ -206,15 +206,20 @@ public final class ExpectedNodes {
             ClusterSnapshot snapshot, Optional<Node> node, NodeAddress asked) {
         List<Node> nodes = snapshot.nodes().known().orElse(List.of());
         ServerTraits traits = snapshot.traits();
-        Balancing balancing = Balancing.of(snapshot);
-        String hidden = balancing.awaitsAcceptance() ? Balancing.NOT_ACCEPTED : BALANCED;
+
         PlannedNode column =
                 new PlannedNode(
                         node.map(Node::name).orElse(asked.value()),
                         asked,
                         node.map(Node::role).orElse(NodeRole.UNKNOWN),
-                        node.filter(balancing::hides).isPresent() ? hidden : null);
+                        node.filter(Balancing.of(snapshot)::hides)
+                                .map(ExpectedNodes::whyHidden)
+                                .orElse(null));
         return traits.othersRunPlugins() ? shared(nodes, column) : column;
+    }
+
+    private static String whyHidden(Node node) {
+        return node.way() == Node.Way.UNACCEPTED ? Balancing.NOT_ACCEPTED : BALANCED;
     }
 
     /// Returns why a cluster-wide reload may reach nodes that have no column, as a clause. Empty if all nodes are known.

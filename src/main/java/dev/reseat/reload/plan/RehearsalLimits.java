@@ -204,7 +204,7 @@ public final class RehearsalLimits {
         for (Node node : nodes) {
             boolean runsPlugins = node.active() || traits.othersRunPlugins();
             boolean noRoute = node.unrouted() && !node.absent();
-            boolean behindBalancer = node.way() == Node.Way.BALANCED && severalRunPlugins;
+            boolean behindBalancer = node.way().mayBalance() && severalRunPlugins;
             if (runsPlugins && (noRoute || behindBalancer)) {
                 names.add(node.name());
             }

@@ -27,13 +27,15 @@ public record Balancing(ServerTraits traits, Part<List<Node>> nodes) {
     /// Returns true if another node may answer about its own plugins in place of this one.
     public boolean hides(Node node) {
         boolean alone = nodes instanceof Part.Known<List<Node>>(var all, _) && all.size() == 1;
-        return node.way() == Node.Way.BALANCED && traits.othersRunPlugins() && !alone;
+        return node.way().mayBalance() && traits.othersRunPlugins() && !alone;
     }
 
     /// Returns true if the nodes have addresses of their own, which the user has yet to accept.
     public boolean awaitsAcceptance() {
         return nodes.known().orElse(List.of()).stream()
-                .anyMatch(n -> n.trouble() instanceof VaultFailure.NotAccepted);
+                .anyMatch(n ->
+                        n.way() == Node.Way.UNACCEPTED
+                                || n.trouble() instanceof VaultFailure.NotAccepted);
     }
 
     /// Says how each node gets to answer for itself, as a sentence.

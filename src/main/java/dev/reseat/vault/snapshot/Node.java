@@ -38,8 +38,15 @@ public record Node(
         PASSED_ON,
         /// The address may be a load balancer's, where another node can answer for itself.
         BALANCED,
+        /// Like `BALANCED`, only because the user hasn't accepted the node's own address.
+        UNACCEPTED,
         /// No address has led to this node since the user connected.
-        NONE
+        NONE;
+
+        /// Returns true if the address may be a load balancer's.
+        public boolean mayBalance() {
+            return this == BALANCED || this == UNACCEPTED;
+        }
     }
 
     public Node(

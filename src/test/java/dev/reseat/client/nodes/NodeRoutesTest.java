@@ -114,6 +114,8 @@ class NodeRoutesTest {
 
         HttpCluster cluster = played.cluster(List.of());
 
+        assertEquals(List.of(Node.Way.UNACCEPTED, Node.Way.NONE, Node.Way.NONE), ways(cluster));
+        cluster.accept(cluster.unaccepted());
         assertEquals(List.of(Node.Way.BALANCED, Node.Way.NONE, Node.Way.NONE), ways(cluster));
         assertEquals(List.of(), cluster.nodesAt(played.server().address()));
     }

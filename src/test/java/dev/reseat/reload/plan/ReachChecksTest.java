@@ -27,14 +27,17 @@ import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.UnseenCure;
+import dev.reseat.vault.address.TlsCause;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.SealStatus;
+import dev.reseat.vault.answer.ServerTime;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.snapshot.Balancing;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.snapshot.Raft;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -134,6 +137,47 @@ class ReachChecksTest {
         ReloadPlan justElected = global(whole.withNodes(known(nodes.subList(0, 1))));
         assertEquals(List.of(), justElected.lasting());
         assertEquals(1, justElected.unseenNodeChecks().size());
+    }
+
+    @Test
+    void theCureForAnUnacceptedActiveNodeIsToAcceptIt() {
+        Node active =
+                Example.node("bao-0", NodeRole.ACTIVE)
+                        .routed(Example.address("lb"), Node.Way.UNACCEPTED);
+        ReloadPlan plan =
+                global(
+                        tuned(BAO_2_7)
+                                .withNodes(
+                                        known(
+                                                List.of(
+                                                        active,
+                                                        Example.node("bao-1", NodeRole.STANDBY)))));
+
+        assertSays(plan, WARNING, Code.UNSEEN_NODES, "Let Reseat send your token to bao-0");
+        assertEquals(Optional.of(Balancing.ACCEPT), UnseenCure.of(plan));
+    }
+
+    @Test
+    void aNodeWhoseCertificateIsRejectedIsUnseenAndItsCureIsTheCa() {
+        VaultFailure why =
+                new VaultFailure.TlsFailed(
+                        Example.tried(), "it is unknown", "", "", TlsCause.UNKNOWN_AUTHORITY);
+        Node standby =
+                Example.node("bao-1", NodeRole.STANDBY)
+                        .echoed(new ServerTime(Example.START, Duration.ZERO));
+        ReloadPlan plan =
+                global(
+                        tuned(BAO_2_7)
+                                .withNodes(
+                                        known(
+                                                List.of(
+                                                        Example.node("bao-0", NodeRole.ACTIVE),
+                                                        standby.routed(
+                                                                        standby.asked(),
+                                                                        Node.Way.NONE)
+                                                                .failed(why)))));
+
+        assertSays(plan, WARNING, Code.UNSEEN_NODES, "select your CA certificate");
     }
 
     @Test
