@@ -98,7 +98,12 @@ class FirstHourRealTest {
 
         next.unsteer(standby.pluginDirectory());
         user.pressBlue("Reload billing/ on " + standby.name());
-        user.confirm("Reload 1 mount on 1 node", "7-repair");
+        ReloadRun repair = user.confirm("Reload 1 mount on 1 node", "7-repair");
+        assertEquals(
+                List.of(),
+                repair.plan().checks().stream()
+                        .filter(c -> c.risk() && c.code() != Check.Code.FAILED_BEFORE)
+                        .toList());
         user.pressBlue("Continue with 3 mounts");
         ReloadRun rest = user.confirm("Move 3 mounts to v1.1.0 on 3 nodes", "8-rest");
         assertEquals(Verdict.Word.VERIFIED, rest.verdict().orElseThrow().word());

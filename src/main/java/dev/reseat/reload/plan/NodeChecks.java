@@ -12,6 +12,7 @@ import dev.reseat.reload.UnseenCure;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Balancing;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
@@ -30,15 +31,14 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
         return snapshot.nodes().known().orElse(List.of());
     }
 
-    /// @param absent the nodes that are sealed or stopped
-    void add(List<String> absent) {
+    void add(Assessment now) {
         active();
         chosen();
         restarts();
-        others();
+        others(now);
         new QuorumChecks(snapshot, plan, found).add();
         new UnseenNodeChecks(snapshot, plan, found).add();
-        new StandbyFiles(snapshot, found).forAbsent(plan, absent);
+        new StandbyFiles(snapshot, found).forAbsent(plan, ExpectedNodes.absent(now));
         address();
         versions();
     }
@@ -232,7 +232,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
         }
     }
 
-    private void others() {
+    private void others(Assessment now) {
         if (nodes().size() < 2 && !(snapshot.nodes() instanceof Part.Partial<?>)) {
             return;
         }
@@ -261,7 +261,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
             Code code = later ? Code.STARTS_LATER : Code.OTHER_NODES_KEEP;
             String text =
                     kept + (later ? " They start the new version at their next restart." : "");
-            if (plan.traits().offersGlobal()) {
+            if (plan.traits().offersGlobal() && (later || !WholeRepair.is(plan, now))) {
                 found.warn(RiskKind.PARTIAL, code, text);
             } else {
                 found.note(code, text);

@@ -97,7 +97,7 @@ final class PlanChecks {
         ownSignIn();
         server();
         TestSentences.planned(plan).ifPresent(text -> found.note(Code.TEST_READS, text));
-        new NodeChecks(snapshot, plan, found).add(ExpectedNodes.absent(assessment));
+        new NodeChecks(snapshot, plan, found).add(assessment);
         new HarmChecks(assessment, plan, found, evidence).add();
         new NeighborChecks(snapshot, plan, found).add();
         stranded.addTo(found, plan);

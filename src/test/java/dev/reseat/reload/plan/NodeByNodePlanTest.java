@@ -11,8 +11,13 @@ import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.List;
@@ -107,5 +112,34 @@ class NodeByNodePlanTest {
 
         assertEquals(List.of("bao-0 [0]", "bao-2 [0]"), steps(plan));
         assertTrue(has(plan, Check.Code.OTHER_NODES_KEEP, "bao-1"));
+    }
+
+    @Test
+    void aRepairWarnsOfTheOtherNodesOnlyIfTheyNeedOneToo() {
+        assertFalse(warnsOfOthers(row(1, Plans.NEW), row(2, Plans.NEW).withDown("nil")));
+        assertFalse(warnsOfOthers(row(1, Plans.NEW), row(2, Plans.OLD)));
+        assertTrue(warnsOfOthers(row(1, Plans.OLD), row(2, Plans.NEW).withDown("nil")));
+        assertTrue(warnsOfOthers(row(1, Plans.NEW).withDown("nil"), row(2, Plans.OLD)));
+        assertTrue(warnsOfOthers(row(1, Plans.NEW).withUnanswered("slow"), row(2, Plans.OLD)));
+        assertTrue(warnsOfOthers(row(1, Plans.NEW), row(2, Plans.NEW)), "it is no repair");
+    }
+
+    private static ExternalMounts.Row row(int node, PluginBuild running) {
+        return new ExternalMounts.Row(
+                Example.threeNodes().get(node).asked(),
+                new MountLocation(Namespace.ROOT, new MountPath("docs/")),
+                "docs",
+                running);
+    }
+
+    /// Plans a reload at the third node alone.
+    private static boolean warnsOfOthers(ExternalMounts.Row second, ExternalMounts.Row third) {
+        ExternalMounts rows =
+                new ExternalMounts(List.of(row(0, Plans.NEW), second, third), List.of());
+        ClusterSnapshot cluster =
+                Plans.snapshot(BAO_2_7, List.of(Example.mount("docs/", "docs", Plans.NEW)))
+                        .withExternal(Example.known(rows));
+        return Plans.atNodes(cluster, Example.threeNodes().subList(2, 3)).checks().stream()
+                .anyMatch(check -> check.code() == Check.Code.OTHER_NODES_KEEP && check.risk());
     }
 }
