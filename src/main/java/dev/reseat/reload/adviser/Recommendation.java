@@ -5,6 +5,7 @@ import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.execute.CheckAgain;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.UnnamedFailure;
 import java.util.List;
 
 /// The one action that the evidence recommends after a run. Pure.
@@ -41,7 +42,8 @@ public sealed interface Recommendation {
         boolean bad =
                 run.cells().counts().down() + run.cells().counts().failed() > 0
                         || !run.otherMounts().down().isEmpty()
-                        || run.reportedErrors() > 0;
+                        || run.reportedErrors() > 0
+                        || UnnamedFailure.eludesCheck(run);
         boolean open =
                 verdict.word() == Verdict.Word.PARTIAL
                         || verdict.detail() == Verdict.Detail.UNCONFIRMED;

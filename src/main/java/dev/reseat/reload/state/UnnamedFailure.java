@@ -33,6 +33,13 @@ public final class UnnamedFailure {
                 .toList();
     }
 
+    /// Returns true if there is such a failure, and its mounts were read since. Another check would find the same.
+    public static boolean eludesCheck(ReloadRun run) {
+        List<CellRef> all = all(run);
+        return !all.isEmpty()
+                && all.stream().allMatch(place -> run.cells().at(place).seen() != null);
+    }
+
     /// Returns true if its request had no other mount, so that this one has failed.
     public static boolean isAlone(ReloadRun run, CellRef place) {
         return run.plan().steps().get(run.stepOf(place)).mounts().size() == 1;

@@ -548,7 +548,7 @@ final class VerdictSentences {
         Stream<String> rest =
                 all.size() > NAMED ? Stream.of((all.size() - NAMED) + " more") : Stream.empty();
         return Stream.concat(all.stream().limit(NAMED), rest)
-                .map(clause -> "Not checked: " + sentence(clause))
+                .map(clause -> "Couldn’t check " + sentence(clause))
                 .toList();
     }
 

@@ -782,7 +782,7 @@ public class RunCardsTest {
                         """),
                 page);
         assertTrue(
-                page.contains("\n\nNot checked: child namespaces: no right. More under Details."),
+                page.contains("\n\nCouldn’t check child namespaces: no right. More under Details."),
                 page);
         assertEquals(page.indexOf("no license"), page.lastIndexOf("no license"), page);
         assertEquals(
@@ -803,6 +803,7 @@ public class RunCardsTest {
 
         assertEquals(headline, cards().getFirst());
         assertEquals("no license", cards().get(1).text());
+        assertFalse(Recommendation.checksFirst(runs.run(), true), "a check can’t tell more");
         assertEquals(List.of("docs-0/: may have failed", "docs-1/: may have failed"), rows());
         assertEquals(CellStatus.FAILED, StatusCounts.ofNode(runs.run(), 0).together());
         assertEquals(
