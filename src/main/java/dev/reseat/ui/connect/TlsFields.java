@@ -105,7 +105,7 @@ final class TlsFields extends VBox {
                 FileQuestion.ask(
                         choose,
                         new FileQuestion.Asked(name, "", List.of()),
-                        answer -> value.set(answer.file().toString())));
+                        answer -> TlsForm.select(value, answer.file())));
         choose.setMinWidth(Region.USE_PREF_SIZE);
         HBox.setHgrow(file, Priority.ALWAYS);
         VBox field = FieldRow.field(name, new HBox(8, file, choose));

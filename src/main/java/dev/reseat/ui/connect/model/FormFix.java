@@ -19,7 +19,7 @@ public record FormFix(String label, boolean trusts, Consumer<Form> change) {
     /// Trusts the CA certificates in a file from now on.
     public static FormFix authority(Path file) {
         return new FormFix(
-                SELECT_AUTHORITY.label(), false, form -> form.tls().ca().set(file.toString()));
+                SELECT_AUTHORITY.label(), false, form -> TlsForm.select(form.tls().ca(), file));
     }
 
     /// Expects the cluster that has answered from now on.

@@ -1,6 +1,7 @@
 package dev.reseat.ui.connect.model;
 
 import dev.reseat.profile.SavedTls;
+import java.nio.file.Path;
 import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
 
@@ -28,6 +29,12 @@ public record TlsForm(
             }
         });
         pinned.addListener((_, _, _) -> replaced.set(""));
+    }
+
+    /// Fills a field with a file that the user has selected. The same CA again counts too, and replaces a trusted certificate.
+    public static void select(StringProperty field, Path file) {
+        field.set("");
+        field.set(file.toString());
     }
 
     /// True if the client certificate is in a PKCS#12 file, which has a passphrase.

@@ -168,6 +168,17 @@ class TrustingTest {
     }
 
     @Test
+    void selectingTheSavedCaAgainReplacesTheTrustedCertificateToo() {
+        model.select(
+                SavedConnection.of(
+                        Map.of("address", "https://bao", "ca", "ca.pem", "pinned", "AB:CD")));
+
+        FormFix.authority(Path.of("ca.pem")).change().accept(model.form());
+
+        assertEquals(new SavedTls("ca.pem", "", "", "", ""), model.form().typed().tls());
+    }
+
+    @Test
     void aSavedConnectionWithBothKeepsItsTrustedCertificate() {
         for (String ca : List.of("first.pem", "second.pem")) {
             model.select(
