@@ -96,7 +96,9 @@ public final class TourStage extends ModelThread {
         inBothThemes(() -> {
             take(name, 1280, 800);
             run(() -> resize(900, 640));
-            twoFrames();
+            await(
+                    "the window is narrow",
+                    () -> window.getScene().lookup("#window-panel").isVisible());
             press("window-panel");
             take(name, 900, 640);
         });

@@ -48,6 +48,7 @@ final class HeaderView extends HBox {
     private final HBox nodePart = new HBox();
     private final Badge product = new Badge();
     private final Badge token = new Badge();
+    private final Button plan;
     private final LivePill live;
     private final Button search = new Button();
     private final HBox searchLine = new HBox();
@@ -60,13 +61,14 @@ final class HeaderView extends HBox {
     private String nodesShort = "";
 
     /// @param panelButton shows and hides the side panel in a narrow window
-    /// @param panelWords its text
+    /// @param plan names a plan that the hidden panel holds
     /// @param popovers opened by buttons of the header
-    HeaderView(WindowModel model, Node panelButton, Label panelWords, Popovers popovers) {
+    HeaderView(WindowModel model, Node panelButton, Button plan, Popovers popovers) {
         this.model = model;
-        this.givesWay = List.of(note, product, token, panelWords, nodes, place, lamps, down);
+        this.plan = plan;
+        this.givesWay = List.of(note, product, token, plan, nodes, place, lamps, down);
         // a hidden part doesn't request a layout itself when its text changes
-        Stream.of(note, place, product, panelWords, token, nodes, down)
+        Stream.of(note, place, product, plan, token, nodes, down)
                 .forEach(words -> words.textProperty().subscribe(this::requestLayout));
         this.live = new LivePill(() -> model.live().togglePause());
         getStyleClass().add("header");
@@ -100,8 +102,8 @@ final class HeaderView extends HBox {
                         product,
                         note,
                         PanelWidgets.space(),
-                        // The text of these two changes, so they stand where that moves nothing
-                        // else.
+                        // These change, so they stand where that moves nothing else.
+                        plan,
                         live,
                         token,
                         searchPlace(() -> popovers.search.open()),
@@ -137,13 +139,17 @@ final class HeaderView extends HBox {
     /// Hides parts until name and namespace have room for a few letters. The result doesn't depend on what was visible before.
     private void giveWay() {
         List<Region> shown = new ArrayList<>(givesWay);
-        shown.removeIf(part -> (narrow && part.equals(product)) || isBlank(part));
+        // A narrow window reserves the plan's room, so that a selection moves nothing.
+        shown.removeIf(part -> isBlank(part) && !(narrow && part.equals(plan)));
+        if (narrow) {
+            shown.remove(product);
+        }
         while (!shown.isEmpty()
                 && needed(shown) > getWidth() - snappedLeftInset() - snappedRightInset()) {
             shown.removeFirst();
         }
         for (Region part : givesWay) {
-            Visibility.show(part, shown.contains(part));
+            Visibility.show(part, shown.contains(part) && !isBlank(part));
         }
     }
 

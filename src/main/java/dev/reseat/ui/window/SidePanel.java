@@ -21,12 +21,10 @@ import javafx.geometry.Pos;
 import javafx.geometry.Side;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
 import javafx.scene.control.SplitPane;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import org.controlsfx.control.MasterDetailPane;
@@ -42,11 +40,11 @@ public final class SidePanel extends StackPane {
     private final StackPane screen;
     private final MasterDetailPane split;
     private final Preferences preferences;
-    private final Label words = new Label();
+    private final Button planButton = new Button();
     private final Button button =
             PanelWidgets.iconButton(
                     "window-panel",
-                    new HBox(6, Icon.PANEL.node(), words),
+                    Icon.PANEL.node(),
                     Messages.text("shell.panel"),
                     Messages.text("shell.panel.key"));
     private final ObjectProperty<Optional<ReloadPlan>> hidden =
@@ -111,6 +109,11 @@ public final class SidePanel extends StackPane {
                     }
                 });
         button.setOnAction(_ -> toggle());
+        planButton.setId("window-plan");
+        planButton.setMnemonicParsing(false);
+        // The keyboard has the other button, which stays when the panel opens.
+        planButton.setFocusTraversable(false);
+        planButton.setOnAction(_ -> show());
         button.visibleProperty().bind(Bindings.not(split.showDetailNodeProperty()));
         button.managedProperty().bind(button.visibleProperty());
     }
@@ -159,27 +162,33 @@ public final class SidePanel extends StackPane {
                         plan,
                         screen.getChildren(),
                         split.showDetailNodeProperty()));
-        hidden.subscribe(p -> {
-            words.setText(
-                    p.map(PlanSummary::brief)
-                            .map(title -> names.get().shorten(title) + "…")
-                            .orElse(""));
-            boolean ready =
-                    p.filter(ReloadPlan::sendable)
-                            .filter(r ->
-                                    !alarming.test(r)
-                                            && r.checks().stream().noneMatch(Check::denied))
-                            .isPresent();
-            PanelWidgets.emphasize(button, ready ? "primary" : "");
-            button.setAccessibleText(
-                    p.isPresent() ? words.getText() : Messages.text("shell.panel"));
-        });
+        hidden.subscribe(p ->
+                planButton.setText(
+                        p.map(PlanSummary::brief)
+                                .map(title -> names.get().shorten(title) + "…")
+                                .orElse("")));
+        Runnable paint = () -> paintButtons(alarming);
+        hidden.subscribe(_ -> paint.run());
+        planButton.visibleProperty().subscribe(paint);
         return button;
     }
 
-    /// The text of that button. If there is no room for it, the icon is enough.
-    Label words() {
-        return words;
+    private void paintButtons(Predicate<ReloadPlan> alarming) {
+        Optional<ReloadPlan> plan = hidden.get();
+        boolean ready =
+                plan.filter(ReloadPlan::sendable)
+                        .filter(p ->
+                                !alarming.test(p) && p.checks().stream().noneMatch(Check::denied))
+                        .isPresent();
+        PanelWidgets.emphasize(planButton, ready ? "primary" : "");
+        PanelWidgets.emphasize(button, ready && !planButton.isVisible() ? "primary" : "");
+        button.setAccessibleText(
+                plan.isPresent() ? planButton.getText() : Messages.text("shell.panel"));
+    }
+
+    /// The button that names a hidden plan, and has no text otherwise. If there is no room for it, the other button turns blue.
+    Button planButton() {
+        return planButton;
     }
 
     /// @param isNarrow true if the panel doesn't fit beside the screen

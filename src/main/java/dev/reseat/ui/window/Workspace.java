@@ -72,7 +72,7 @@ final class Workspace extends StackPane {
                                 reload.reload().stateProperty().map(Workspace::planned),
                                 reload.reload()::alarming,
                                 model.snapshots()::names),
-                        panel.words(),
+                        panel.planButton(),
                         popovers);
         Sidebar rail = new Sidebar(model, reload.reload());
         work.setTop(header);
@@ -106,7 +106,6 @@ final class Workspace extends StackPane {
         width.subscribe(_ -> arrange());
         model.textPercentProperty().addListener((_, _, _) -> arrange());
         reload.showIn(this);
-
         work.addEventHandler(
                 KeyEvent.KEY_PRESSED,
                 e -> {

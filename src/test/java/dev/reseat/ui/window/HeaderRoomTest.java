@@ -2,12 +2,14 @@ package dev.reseat.ui.window;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.TroubledCluster;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.kit.Theme;
+import dev.reseat.ui.window.fixtures.Gallery;
 import dev.reseat.ui.window.fixtures.Headless;
 import dev.reseat.ui.window.fixtures.Pictures;
 import dev.reseat.ui.window.fixtures.Toolkit;
@@ -16,11 +18,13 @@ import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -132,11 +136,41 @@ class HeaderRoomTest {
             assertTrue(says(header, "Reload 1 mount…"));
             Node button = header.lookup("#window-panel");
             assertEquals("Reload 1 mount…", button.getAccessibleText());
-            assertTrue(button.getStyleClass().contains("primary"));
+            Node plan = header.lookup("#window-plan");
+            assertTrue(plan.getStyleClass().contains("primary"));
+            assertFalse(button.getStyleClass().contains("primary"), "one button is blue");
             model.selection().set(List.of(MountPath.secret("sys")));
             assertEquals("Reload…", button.getAccessibleText());
-            assertFalse(button.getStyleClass().contains("primary"), "it can't be reloaded");
+            assertFalse(plan.getStyleClass().contains("primary"), "it can't be reloaded");
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"900, 100", "900, 200", "1280, 150"})
+    void aSelectionMovesNothingAndOneButtonLeadsToItsPlan(int width, int percent) {
+        Toolkit.run(() -> {
+            WindowModel model = Pictures.connected(TroubledCluster.snapshot());
+            model.textPercentProperty().set(percent);
+            Scene scene = Pictures.shown(model, Pictures.window(model), width, 640);
+            List<Double> before = leftEdges(drawn(scene));
+
+            model.selection().set(List.of(MountPath.auth("corp-ci")));
+
+            assertEquals(before, leftEdges(drawn(scene)));
+            List<Node> blue =
+                    Gallery.visible(drawn(scene))
+                            .filter(n -> n.getStyleClass().contains("primary"))
+                            .toList();
+            assertEquals(1, blue.size());
+            ((Button) blue.getFirst()).fire();
+            assertNotNull(scene.lookup(".panel.floating"));
+        });
+    }
+
+    private static List<Double> leftEdges(HeaderView header) {
+        return Stream.of("#window-live", "#window-search", "#window-refresh", "#window-panel")
+                .map(id -> header.lookup(id).getLayoutX())
+                .toList();
     }
 
     @Test
@@ -164,8 +198,8 @@ class HeaderRoomTest {
     }
 
     private static boolean says(HeaderView header, String word) {
-        return header.lookupAll(".label").stream()
-                .anyMatch(n -> n.isVisible() && n instanceof Label l && l.getText().equals(word));
+        return Gallery.visible(header)
+                .anyMatch(n -> n instanceof Labeled l && l.getText().equals(word));
     }
 
     private static String name(HeaderView header) {
