@@ -79,7 +79,7 @@ final class Banners {
                         model.live().stateProperty(),
                         model.addresses().elsewhereProperty(),
                         model.addresses().askedProperty(),
-                        model.selection().mountsProperty().map(Set::isEmpty),
+                        model.selection().mountsProperty(),
                         model.snapshots().shownProperty(),
                         model.snapshots().mounts().runProperty().map(Optional::isPresent),
                         model.navigation().all().noticesProperty())
@@ -132,7 +132,8 @@ final class Banners {
         return all;
     }
 
-    /// Leaves them out while a run is shown or a failure has a banner, because both lead to the same steps.
+    /// Leaves them out while a run is shown or a failure has a banner, because both lead to the same steps. So does a plan for
+    /// the waiting mounts.
     private Stream<Card> unfinishedMoves() {
         boolean runShown = model.snapshots().mounts().runProperty().get().isPresent();
         boolean failed =
@@ -145,6 +146,7 @@ final class Banners {
                 ? Stream.empty()
                 : model.unfinishedProperty().get().stream()
                         .filter(move -> !closedMoves.contains(move.run()))
+                        .filter(move -> !model.selection().mounts().containsAll(move.waiting()))
                         .map(this::moveBanner);
     }
 
@@ -155,7 +157,13 @@ final class Banners {
                     closedMoves.add(move.run());
                     update();
                 };
-        return Card.banner("window-unfinished", Tone.NEUTRAL, move.sentence())
+        // The details name the mounts. Long paths would make the banner cover the screen.
+        String title =
+                Messages.text(
+                        "shell.unfinished",
+                        move.version(),
+                        Plurals.of(move.waiting().size(), "mount"));
+        return Card.banner("window-unfinished", Tone.NEUTRAL, title)
                 .with(
                         Action.plain(
                                 "window-unfinished-open",
