@@ -9,6 +9,7 @@ import static dev.reseat.ui.changes.ChangedSample.withAuths;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.HandClock;
 import dev.reseat.fakes.SampleCluster;
@@ -79,6 +80,30 @@ class ChangesModelTest {
     void theFirstPictureIsNoNewsHoweverItsPartsArrive() {
         show(SampleCluster.awaited(), SampleCluster.half(), SampleCluster.full());
         assertEquals("", summary());
+        assertEquals(List.of(), lines());
+    }
+
+    @Test
+    void acceptingTheAddressesOfTheNodesIsNoNews() {
+        ClusterSnapshot seen = SampleCluster.reachable();
+        VaultFailure why = new VaultFailure.NotAccepted(Example.tried());
+        show(
+                seen.withNodes(
+                        seen.nodes()
+                                .map(nodes ->
+                                        nodes.stream()
+                                                .map(n ->
+                                                        !n.name().equals("bao-1")
+                                                                ? n
+                                                                : n.answered(
+                                                                                n.asked(),
+                                                                                n.role(),
+                                                                                SealStatus.UNKNOWN,
+                                                                                "")
+                                                                        .failed(why))
+                                                .toList())),
+                seen);
+
         assertEquals(List.of(), lines());
     }
 
