@@ -148,7 +148,6 @@ final class Newcomer implements AutoCloseable {
 
     void looksAt(String picture) throws Exception {
         if (PICTURES) {
-
             boolean panel = Toolkit.on(() -> window.page() != WalkedWindow.Page.NOTHING);
             if (panel) {
                 stage.pictureWithPanel(name + "-" + picture);

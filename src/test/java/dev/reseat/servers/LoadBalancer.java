@@ -1,11 +1,9 @@
 package dev.reseat.servers;
 
 import java.io.BufferedInputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -14,11 +12,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /// Takes the nodes of a cluster in turn, one request each, and skips those that have stopped.
 public final class LoadBalancer implements AutoCloseable {
-    private static final int BACKLOG = 200;
 
     private final List<ServerNode> nodes;
     private final InetAddress source;
-    private final ServerSocket door;
+    private final LoopbackDoor door;
     private final AtomicInteger turn = new AtomicInteger();
 
     /// @param source the loopback address from which the nodes see its requests come
@@ -35,58 +32,22 @@ public final class LoadBalancer implements AutoCloseable {
     private LoadBalancer(RaftCluster cluster, String source, int port) throws IOException {
         this.nodes = cluster.nodes();
         this.source = InetAddress.ofLiteral(source);
-        this.door = new ServerSocket(port, BACKLOG, InetAddress.ofLiteral("127.0.0.1"));
-        Thread.startVirtualThread(this::accept);
+        this.door = new LoopbackDoor(port, this::serve);
     }
 
     public URI address() {
-        return URI.create("http://127.0.0.1:" + door.getLocalPort());
+        return URI.create(door.address());
     }
 
-    private void accept() {
-        try {
-            while (true) {
-                Socket client = door.accept();
-                Thread.startVirtualThread(() -> serve(client));
-            }
-        } catch (IOException _) {
-            // The test has closed it.
-        }
-    }
-
-    private void serve(Socket client) {
-        try (client;
-                Socket node = next()) {
+    private void serve(Socket client) throws IOException {
+        try (Socket node = next()) {
             InputStream request = new BufferedInputStream(client.getInputStream());
             String head =
-                    head(request)
+                    LoopbackDoor.head(request)
                             .replaceAll("(?im)^Connection:.*\r\n", "")
                             .replaceFirst("\r\n", "\r\nConnection: close\r\n");
             node.getOutputStream().write(head.getBytes(StandardCharsets.ISO_8859_1));
-            Thread.startVirtualThread(() -> passBody(request, node));
-            node.getInputStream().transferTo(client.getOutputStream());
-        } catch (IOException _) {
-            // Either side may disconnect at any time.
-        }
-    }
-
-    static String head(InputStream request) throws IOException {
-        StringBuilder head = new StringBuilder();
-        while (head.indexOf("\r\n\r\n", head.length() - 4) < 0) {
-            int next = request.read();
-            if (next < 0) {
-                throw new EOFException();
-            }
-            head.append((char) next);
-        }
-        return head.toString();
-    }
-
-    static void passBody(InputStream request, Socket node) {
-        try (node) {
-            request.transferTo(node.getOutputStream());
-        } catch (IOException _) {
-            // The answer has ended the connection.
+            LoopbackDoor.join(request, client, node);
         }
     }
 

@@ -1,9 +1,6 @@
 package dev.reseat.servers;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -21,17 +18,15 @@ public final class SiteNetwork implements AutoCloseable {
     static final String CLUSTER = "secrets" + DOMAIN;
 
     private static final int PORT = 8200;
-    private static final int BACKLOG = 200;
 
     private final List<ServerNode> nodes;
-    private final ServerSocket door;
+    private final LoopbackDoor door;
     private final AtomicInteger turn = new AtomicInteger();
     private final Set<String> dialed = ConcurrentHashMap.newKeySet();
 
     public SiteNetwork(RaftCluster cluster) throws IOException {
         this.nodes = cluster.nodes();
-        this.door = new ServerSocket(0, BACKLOG, InetAddress.ofLiteral("127.0.0.1"));
-        Thread.startVirtualThread(this::accept);
+        this.door = new LoopbackDoor(0, this::serve);
     }
 
     static String addressOf(String node) {
@@ -45,7 +40,7 @@ public final class SiteNetwork implements AutoCloseable {
 
     /// The variables with which a program finds the names.
     public Map<String, String> variables() {
-        return Map.of("HTTPS_PROXY", "http://127.0.0.1:" + door.getLocalPort());
+        return Map.of("HTTPS_PROXY", door.address());
     }
 
     /// The addresses to which a client has connected.
@@ -53,35 +48,20 @@ public final class SiteNetwork implements AutoCloseable {
         return Set.copyOf(dialed);
     }
 
-    private void accept() {
-        try {
-            while (true) {
-                Socket client = door.accept();
-                Thread.startVirtualThread(() -> serve(client));
-            }
-        } catch (IOException _) {
-            // The test has closed it.
-        }
-    }
+    private void serve(Socket client) throws IOException {
 
-    private void serve(Socket client) {
-        try (client) {
-            String wanted =
-                    "https://" + LoadBalancer.head(client.getInputStream()).split(" ", 3)[1];
-            dialed.add(wanted);
-            List<ServerNode> there =
-                    nodes.stream()
-                            .filter(n ->
-                                    n.running()
-                                            && (wanted.equals(address())
-                                                    || wanted.equals(addressOf(n.name()))))
-                            .toList();
-            if (!there.isEmpty()) {
-                int next = there.size() == 1 ? 0 : turn.getAndIncrement() % there.size();
-                join(client, there.get(next).relay().address());
-            }
-        } catch (IOException _) {
-            // Either side may disconnect at any time.
+        String wanted = "https://" + LoopbackDoor.head(client.getInputStream()).split(" ", 3)[1];
+        dialed.add(wanted);
+        List<ServerNode> there =
+                nodes.stream()
+                        .filter(n ->
+                                n.running()
+                                        && (wanted.equals(address())
+                                                || wanted.equals(addressOf(n.name()))))
+                        .toList();
+        if (!there.isEmpty()) {
+            int next = there.size() == 1 ? 0 : turn.getAndIncrement() % there.size();
+            join(client, there.get(next).relay().address());
         }
     }
 
@@ -91,9 +71,7 @@ public final class SiteNetwork implements AutoCloseable {
             node.setTcpNoDelay(true);
             client.getOutputStream()
                     .write("HTTP/1.1 200 OK\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-            InputStream requests = client.getInputStream();
-            Thread.startVirtualThread(() -> LoadBalancer.passBody(requests, node));
-            node.getInputStream().transferTo(client.getOutputStream());
+            LoopbackDoor.join(client.getInputStream(), client, node);
         }
     }
 

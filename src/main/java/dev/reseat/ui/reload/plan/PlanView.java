@@ -45,7 +45,6 @@ public final class PlanView extends VBox {
 
     private final ReloadModel model;
     private final PanelHost host;
-
     private final MountList mounts;
     private final PlanOptionsView options;
     private final CardStack notices = new CardStack("reload-part", this::focusButton);
