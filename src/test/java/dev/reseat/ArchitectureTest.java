@@ -25,7 +25,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.reseat.app.Main;
 import dev.reseat.client.HttpCluster;
-import dev.reseat.client.http.ReadPace;
+import dev.reseat.client.http.RequestPace;
 import dev.reseat.client.send.ReloadSender;
 import dev.reseat.reload.advice.NextConnectionMove;
 import dev.reseat.reload.advice.NextStep;
@@ -506,7 +506,7 @@ class ArchitectureTest {
                         // sockets.
                         .doNotHaveFullyQualifiedName("dev.reseat.client.http.RetryOn412")
                         .and()
-                        .doNotBelongToAnyOf(ReadPace.SystemTime.class)
+                        .doNotBelongToAnyOf(RequestPace.SystemTime.class)
                         .should()
                         .accessTargetWhere(
                                 target(owner(name("java.lang.Thread"))).and(target(name("sleep"))))

@@ -6,6 +6,7 @@ import dev.reseat.client.http.PartReader;
 import dev.reseat.client.http.ReadRequest;
 import dev.reseat.client.http.ReadResponse;
 import dev.reseat.client.http.RequestFailedException;
+import dev.reseat.client.http.RequestPace;
 import dev.reseat.client.http.Transport;
 import dev.reseat.client.logs.LogStreams;
 import dev.reseat.client.nodes.MountTableNode;
@@ -442,10 +443,19 @@ public final class HttpCluster implements Cluster {
         if (connection.readOnly()) {
             return new Answer.Refused(0, "this connection is read-only", "nothing was sent");
         }
+        RequestPace pace = pacing();
+        pace.beforeChange(node);
+        // Any other change is about a database connection, and restarts no mount.
+        if (request.path().startsWith("/v1/sys/")) {
+            pace.beginStep();
+        }
         Answer answer =
                 connection
                         .reloads()
                         .send(node, request, () -> nodes.health().checkInBackground(node));
+        if (answer instanceof Answer.Refused refused && refused.status() == 429) {
+            pace.noteRefusal(node);
+        }
         // A node that can't audit its answer sends these words instead, also after a success.
         if (answer instanceof Answer.Failed failed && failed.words().equals("internal error")) {
             return new NodeMountReader(connection.client(), namespace())
@@ -564,8 +574,20 @@ public final class HttpCluster implements Cluster {
     }
 
     @Override
+    public RequestPace pacing() {
+        return connection.client().pace();
+    }
+
+    @Override
     public Optional<Hold> hold() {
-        return leases.hold();
+        return leases.hold()
+                .map(lease -> {
+                    Hold run = pacing().beginRun();
+                    return () -> {
+                        run.close();
+                        lease.close();
+                    };
+                });
     }
 
     @Override

@@ -8,8 +8,8 @@ import dev.reseat.client.http.PartReader;
 import dev.reseat.client.http.ProxyHeaders;
 import dev.reseat.client.http.ReadClient;
 import dev.reseat.client.http.ReadLimits;
-import dev.reseat.client.http.ReadPace;
 import dev.reseat.client.http.RequestFailedException;
+import dev.reseat.client.http.RequestPace;
 import dev.reseat.client.http.TlsFacts;
 import dev.reseat.client.http.Transport;
 import dev.reseat.client.http.TrustedAddresses;
@@ -330,7 +330,7 @@ public final class HttpSignIn implements SignIn {
                                 handshakes,
                                 server.route().headers().secrets(),
                                 transport(server),
-                                new ReadPace(new ReadPace.SystemTime())))
+                                new RequestPace(new RequestPace.SystemTime())))
                 .within(limits);
     }
 

@@ -182,8 +182,8 @@ public interface Cluster extends AutoCloseable {
     /// Reads one mount at one node. Doesn't wait for a reload that runs there.
     MountReading readMount(NodeAddress node, MountPath mount);
 
-    /// Sends a help request to one mount at one node. Never retried here: a failed probe can leave a process
-    /// behind on the server.
+    /// Sends a help request to one mount at one node. Repeated only after a rate limit's 429: a failed probe can leave a process
+    /// behind on the server, and some errors show only once.
     Probe probe(NodeAddress node, MountPath mount);
 
     /// Probes a mount that may need longer than [#PROBE_LIMIT] to start.
@@ -198,7 +198,7 @@ public interface Cluster extends AutoCloseable {
     /// @param then a time at which the node was active, by this computer's clock
     void recallUnsaved(NodeAddress node, MountPath mount, String accessor, Instant then);
 
-    /// Sends the read that the user named for a mount to one node. Never retried here. Returns no value of the answer.
+    /// Sends the read that the user named for a mount to one node. Repeated like a probe. Returns no value of the answer.
     TestResult test(NodeAddress node, TestRead read);
 
     /// Reads the catalog row of a plugin's version at one node. OpenBao from 2.7 answers with an error where the program's
@@ -264,7 +264,10 @@ public interface Cluster extends AutoCloseable {
     /// Blocks until no reload's connection is open, with no time limit.
     void awaitReloads();
 
-    /// Keeps the connection open for a run, also after [#close()]. Empty after that, because nothing may begin then.
+    Pacing pacing();
+
+    /// Keeps the connection open for a run, also after [#close()]. Empty after that, because nothing may begin then. The run's
+    /// readings go on although the connection is [Pacing#blocked()].
     Optional<Hold> hold();
 
     /// Blocks until the connection is closed, with no time limit.

@@ -113,12 +113,20 @@ class OnlyAnswersAreHealthTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"500, storage is slow", "403, permission denied", "429, internal error"})
+    @CsvSource({"500, storage is slow", "403, permission denied"})
     void aMountThatFailsInAnotherWayThanItsNodeIsDown(int status, String ofNode) {
         cluster.two.put(" docs/", error(500, "internal error"));
         cluster.two.put(" sys/mounts/docs", error(status, ofNode));
 
         assertEquals(List.of(Concern.DOWN), concerns(cluster.read()));
+    }
+
+    @Test
+    void anErrorThatALimitKeepsFromBeingComparedWithItsNodeIsUnknown() {
+        cluster.two.put(" docs/", error(500, "internal error"));
+        cluster.two.put(" sys/mounts/docs", LIMITED);
+
+        assertEquals(List.of(Concern.UNREAD), concerns(cluster.read()));
     }
 
     @Test

@@ -4,7 +4,7 @@ import dev.reseat.client.TestCertificate.Days;
 import dev.reseat.client.http.EnvironmentProxies;
 import dev.reseat.client.http.HttpClients;
 import dev.reseat.client.http.NetworkSetup;
-import dev.reseat.client.http.ReadPace;
+import dev.reseat.client.http.RequestPace;
 import dev.reseat.client.http.Transport;
 import dev.reseat.client.tls.Authorities;
 import dev.reseat.client.tls.ClientIdentity;
@@ -23,7 +23,8 @@ public final class PlainClients {
     public static final EnvironmentProxies PROXIES =
             new EnvironmentProxies(Map.of(), ProxySelector::getDefault);
     public static final NetworkSetup REACH =
-            new NetworkSetup(PROXIES, new Handshakes(), List.of(), Transport.DIRECT, null);
+            new NetworkSetup(
+                    PROXIES, new Handshakes(), List.of(), Transport.DIRECT, RequestPace.OFF);
 
     /// Shared, because each new one indexes all authorities of the system. [HttpClients] have their own connections.
     private static final OkHttpClient PLAIN = new OkHttpClient();
@@ -35,7 +36,7 @@ public final class PlainClients {
     }
 
     /// Creates clients whose readings wait out a rate limit.
-    public static HttpClients paced(ReadPace pace) {
+    public static HttpClients paced(RequestPace pace) {
         return HttpClients.of(
                 PLAIN,
                 new NetworkSetup(PROXIES, new Handshakes(), List.of(), Transport.DIRECT, pace));
@@ -51,7 +52,8 @@ public final class PlainClients {
         try {
             return HttpClients.of(
                     Trust.in(stranger, Example.SYSTEM_TLS, nobody, handshakes, client),
-                    new NetworkSetup(PROXIES, handshakes, List.of(), Transport.DIRECT, null));
+                    new NetworkSetup(
+                            PROXIES, handshakes, List.of(), Transport.DIRECT, RequestPace.OFF));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -51,6 +51,7 @@ import org.jspecify.annotations.Nullable;
 abstract class PartialCluster implements Cluster {
     private final Set<NodeAddress> unidentified = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean outdated = new AtomicBoolean();
+    private final FakePacing pacing = new FakePacing();
     private volatile boolean agent;
     private volatile Supplier<Part<ServerTime>> lead =
             () -> Example.known(ServerTime.of(Instant.EPOCH, Example.START));
@@ -117,6 +118,11 @@ abstract class PartialCluster implements Cluster {
     @Override
     public List<Node> nodesAt(NodeAddress entered) {
         throw unexpected();
+    }
+
+    @Override
+    public FakePacing pacing() {
+        return pacing;
     }
 
     @Override

@@ -30,6 +30,7 @@ import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.ReloadStatus;
 import dev.reseat.vault.answer.TestResult;
+import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginType;
@@ -177,7 +178,8 @@ class StoredJsonTest {
                         1, at, ReloadStatus.EMPTY, new ReloadEvent.Poll(0, 90, "")),
                 new ReloadEvent.Outage(1, Instant.EPOCH, List.of("bao-1", "bao-2"), true),
                 new ReloadEvent.NotRead(1, at, cell, "any words", ReloadEvent.Trouble.DENIED),
-                new ReloadEvent.Probed(2, at, cell, Probe.LIMITED, 1),
+                new ReloadEvent.Probed(
+                        2, at, cell, new Probe.CannotTell(VaultFailure.RATE_LIMITED, true), 1),
                 new ReloadEvent.Tested(3, at, cell, new TestResult.Unclear("later", true), 1),
                 new ReloadEvent.Stopped(
                         4, at, ReloadEvent.Cause.GATE, "No.", Stop.Code.TOKEN_REFUSED),

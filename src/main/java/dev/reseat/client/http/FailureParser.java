@@ -5,10 +5,8 @@ import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.answer.VaultFailure;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
-import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import okhttp3.HttpUrl;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +17,10 @@ public final class FailureParser {
     private static final Set<String> OWN_STATUS =
             Set.of("/v1/sys/seal-status", "/v1/sys/health", "/v1/sys/leader");
 
+    /// The server's whole text for a rate limit quota. A plugin that quotes another server adds to it.
+    private static final Pattern QUOTA =
+            Pattern.compile("(request path.*: )?rate limit quota exceeded");
+
     private FailureParser() {}
 
     public static VaultFailure of(ReadResponse reply) {
@@ -28,6 +30,12 @@ public final class FailureParser {
             return redirected(reply, tried);
         }
         ErrorBody errors = reply.errors();
+        if (isRateLimit(reply)) {
+            return new VaultFailure.RateLimited(
+                    tried,
+                    VaultFailure.RATE_LIMITED,
+                    errors.shaped() ? errors.words() : reply.excerpt());
+        }
         if (!errors.shaped()) {
             return unshaped(reply, tried);
         }
@@ -43,7 +51,7 @@ public final class FailureParser {
             case 429 ->
                     isLeaseQuota(errors)
                             ? new VaultFailure.QuotaFull(tried, words)
-                            : new VaultFailure.RateLimited(tried, words, wait(reply));
+                            : new VaultFailure.Rejected(tried, status, words);
             case 503 ->
                     errors.bare().equals("Vault is sealed")
                             ? new VaultFailure.Sealed(tried, SealStatus.SEALED)
@@ -108,22 +116,37 @@ public final class FailureParser {
                 : new VaultFailure.Rejected(tried, 500, errors.words());
     }
 
-    /// Returns how long to wait if a rate limit has refused a request, also that of a proxy. A standby's health has this status too.
-    static Optional<Duration> pauseAfter(ReadResponse reply) {
-        if (reply.status() != 429 || isLeaseQuota(reply.errors()) || reply.json().has("sealed")) {
-            return Optional.empty();
+    /// Returns true if a rate limit has refused a request with 429, also that of a gateway. A standby's health, a lease count quota
+    /// and a plugin can have this status too.
+    static boolean isRateLimit(ReadResponse reply) {
+        if (reply.status() != 429 || reply.json().has("sealed") || reply.json().has("request_id")) {
+            return false;
         }
-        return Optional.of(Collections.max(List.of(wait(reply), Duration.ofSeconds(1))));
+        ErrorBody errors = reply.errors();
+        String path = reply.question().path();
+        boolean reachesPlugin = !path.startsWith("/v1/sys/") && !path.startsWith("/v1/auth/token/");
+        if (reachesPlugin && !errors.text().isEmpty()) {
+            return QUOTA.matcher(errors.text()).matches();
+        }
+        return !isLeaseQuota(errors);
+    }
+
+    /// Returns true for a server error that comes from something other than the server.
+    static boolean isGatewayError(ReadResponse reply) {
+        return reply.status() >= 500 && !reply.errors().shaped() && !reply.json().has("sealed");
     }
 
     private static boolean isLeaseQuota(ErrorBody errors) {
         return errors.has("lease count quota");
     }
 
-    private static Duration wait(ReadResponse reply) {
+    /// Returns the time that a refusal tells to wait, and a second at least.
+    static Duration pauseAfter(ReadResponse reply) {
         String seconds = reply.headers().get("Retry-After");
         return Duration.ofSeconds(
-                seconds != null && seconds.matches("\\d{1,6}") ? Long.parseLong(seconds) : 1);
+                seconds != null && seconds.matches("\\d{1,6}")
+                        ? Math.max(1, Long.parseLong(seconds))
+                        : 1);
     }
 
     private static VaultFailure badRequest(FailedRequest tried, ErrorBody errors) {

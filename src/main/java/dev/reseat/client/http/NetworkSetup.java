@@ -14,16 +14,15 @@ import org.jspecify.annotations.Nullable;
 /// Proxies, TLS handshakes and tunnel of a connection.
 ///
 /// @param secrets texts to redact besides the token
-/// @param pace null for requests that are never repeated
 public record NetworkSetup(
         ProxySelector proxies,
         Handshakes handshakes,
         Collection<String> secrets,
         Transport transport,
-        @Nullable ReadPace pace) {
+        RequestPace pace) {
     /// Returns this setup for a sign-in.
     NetworkSetup unpaced() {
-        return new NetworkSetup(proxies, handshakes, secrets, transport, null);
+        return new NetworkSetup(proxies, handshakes, secrets, transport, RequestPace.OFF);
     }
 
     /// Creates a redactor for everything secret in this connection.

@@ -52,6 +52,7 @@ public final class ReadClient {
     private volatile @Nullable Token token;
     private volatile TokenRedactor redactor;
     private volatile ControlGroupReads held = new ControlGroupReads();
+    private RequestPace.Kind probes = RequestPace.Kind.EVIDENCE;
 
     /// Parses a long answer while it arrives.
     public interface Reading<T> {
@@ -96,7 +97,7 @@ public final class ReadClient {
     public ReadResponse askWithoutToken(ReadRequest question) throws RequestFailedException {
         return paced(
                 question,
-                false,
+                RequestPace.Kind.HEALTH,
                 () -> whole(question, clients.single(), question.request().build()));
     }
 
@@ -132,23 +133,20 @@ public final class ReadClient {
         return unheld(
                 paced(
                         question,
-                        true,
+                        RequestPace.Kind.READING,
                         () -> whole(question, clients.single(), signed(question).build())));
     }
 
-    /// Repeats only readings after a rate limit, and no change or sign-in.
-    private ReadResponse paced(ReadRequest question, boolean withToken, ReadPace.Attempt attempt)
+    public RequestPace pace() {
+        return clients.network().pace();
+    }
+
+    private ReadResponse paced(
+            ReadRequest question, RequestPace.Kind kind, RequestPace.Attempt attempt)
             throws RequestFailedException {
-        ReadPace pace = clients.network().pace();
-        if (pace == null || !question.reads()) {
-            return attempt.send();
-        }
         NodeAddress at = question.at();
-        return pace.read(
-                at,
-                withToken,
-                attempt,
-                withToken && at.local() ? () -> checkCluster(at) : () -> {});
+        boolean checks = kind != RequestPace.Kind.HEALTH && at.local();
+        return pace().send(question, kind, attempt, checks ? () -> checkCluster(at) : () -> {});
     }
 
     /// Withholds the token from a forward that has been restarted to another cluster.
@@ -176,7 +174,7 @@ public final class ReadClient {
 
     /// Sends a request that reaches its mount once at most. A rate limit refuses it before that.
     public ReadResponse askOnce(ReadRequest question) throws RequestFailedException {
-        ReadResponse reply = paced(question, true, () -> sendOnce(question));
+        ReadResponse reply = paced(question, probes, () -> sendOnce(question));
         // A login is no read, and its answer can be wrapped for other reasons.
         return question.body() == null ? unheld(reply) : reply;
     }
@@ -243,7 +241,7 @@ public final class ReadClient {
         ReadResponse reply =
                 paced(
                         question,
-                        true,
+                        RequestPace.Kind.READING,
                         () -> call(question, clients.list(), signed(question).build(), parse));
         if (!reply.ok()) {
             throw new RequestFailedException(FailureParser.of(reply));
@@ -406,6 +404,14 @@ public final class ReadClient {
     /// Returns a client whose single reads leave their connections open for probes.
     public ReadClient onProbeConnections() {
         return new ReadClient(clients.onProbeConnections(), addresses, token, redactor);
+    }
+
+    /// Returns a client whose probes judge no reload, so that they may be repeated after a gateway's limit.
+    public ReadClient repeatingProbes() {
+        ReadClient other = new ReadClient(clients, addresses, token, redactor);
+        other.held = held;
+        other.probes = RequestPace.Kind.READING;
+        return other;
     }
 
     public ReadClient probingWithin(Duration limit) {

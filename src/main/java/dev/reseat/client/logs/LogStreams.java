@@ -96,6 +96,7 @@ public final class LogStreams {
             throws RequestFailedException {
         ReadRequest question =
                 monitor.query("log_level", "info").query("log_format", "json").unforwarded();
+        client.pace().beforeStream(question);
         // A compressed stream would arrive in blocks.
         Request request = client.signed(question).header("Accept-Encoding", "identity").build();
         Stream stream = new Stream(http.newCall(request), question, listener);
@@ -116,6 +117,9 @@ public final class LogStreams {
                         .join();
         if (failure.isPresent()) {
             stream.close();
+            if (failure.get() instanceof VaultFailure.RateLimited) {
+                client.pace().noteRefusal(question.at());
+            }
             throw new RequestFailedException(failure.get());
         }
         return stream;

@@ -1,6 +1,7 @@
 package dev.reseat.client.nodes;
 
 import dev.reseat.client.http.RequestFailedException;
+import dev.reseat.client.http.RequestPace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.VaultFailure;
 import java.time.Duration;
@@ -24,6 +25,7 @@ public final class NodeHealth {
     private static final Duration BRIEFLY = Duration.ofMillis(250);
 
     private final Source source;
+    private final RequestPace pace;
     private final Map<NodeAddress, VaultFailure> hanging = new ConcurrentHashMap<>();
     private final Map<NodeAddress, Asking> asking = new ConcurrentHashMap<>();
 
@@ -42,8 +44,9 @@ public final class NodeHealth {
         }
     }
 
-    NodeHealth(Source source) {
+    NodeHealth(Source source, RequestPace pace) {
         this.source = source;
+        this.pace = pace;
     }
 
     /// Reads a node's health. Fails at once if it still hangs.
@@ -76,7 +79,7 @@ public final class NodeHealth {
         var _ =
                 slow.completeOnTimeout(true, SLOW.toMillis(), TimeUnit.MILLISECONDS)
                         .thenAccept(late -> {
-                            if (late) {
+                            if (late && !pace.explainsDelay(node)) {
                                 check(node);
                             }
                         });
@@ -140,14 +143,18 @@ public final class NodeHealth {
                 System.nanoTime());
     }
 
+    private long unqueuedNanos() {
+        return System.nanoTime() - pace.queuedHere().toNanos();
+    }
+
     private JsonNode ask(NodeAddress node, Source through) throws RequestFailedException {
-        long begun = System.nanoTime();
+        long begun = unqueuedNanos();
         try {
             JsonNode health = through.health(node);
             hanging.remove(node);
             return health;
         } catch (RequestFailedException u) {
-            boolean slow = System.nanoTime() - begun > SLOW.toNanos();
+            boolean slow = unqueuedNanos() - begun > SLOW.toNanos();
             if (u.why() instanceof VaultFailure.TimedOut
                     || (slow && u.why() instanceof VaultFailure.Unreachable)) {
                 hanging.put(node, u.why());

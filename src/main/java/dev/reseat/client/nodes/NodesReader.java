@@ -65,7 +65,7 @@ public final class NodesReader {
                         addresses,
                         namespace,
                         new LeaderList(client, addresses, identifier, standbysForward));
-        this.health = new NodeHealth(healthThrough(client));
+        this.health = new NodeHealth(healthThrough(client), client.pace());
         this.routes =
                 new NodeRoutes(client, addresses, health, identifier, tokens, standbysForward);
     }

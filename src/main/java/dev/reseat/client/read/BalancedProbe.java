@@ -12,6 +12,13 @@ public record BalancedProbe(HttpConnection connection, NodesReader nodes, Revive
     /// Other clients take turns too, so one probe for each node would miss some.
     private static final int FOR_EACH_NODE = 3;
 
+    /// Probes for a snapshot. After a gateway's limit it asks again, unless another node could answer then and hide a failure.
+    Probe probeForSnapshot(NodeAddress at, MountLocation mount) {
+        return nodes.takingTurnsAt(at) == 1
+                ? revived.repeating().probe(at, mount)
+                : probe(at, mount);
+    }
+
     public Probe probe(NodeAddress at, MountLocation mount) {
         Probe first = revived.probe(at, mount);
         int behind = nodes.takingTurnsAt(at);

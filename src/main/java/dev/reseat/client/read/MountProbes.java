@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and probes external mounts one by one at each node. That finds mounts that serve no requests, which no list of a
@@ -73,8 +74,12 @@ final class MountProbes {
     /// Returns the rows with the newest results. Blocks.
     ///
     /// @param again true to probe what is down in each refresh; false where each failure leaves a process behind
+    /// @param queued the time that the calling thread has waited for its turn, which doesn't count
     synchronized ExternalMounts check(
-            ExternalMounts listed, boolean again, Function<Row, Found> probe) {
+            ExternalMounts listed,
+            boolean again,
+            Supplier<Duration> queued,
+            Function<Row, Found> probe) {
         refreshes++;
         Instant end = clock.instant().plus(LONGEST);
         new Lanes()
@@ -82,7 +87,7 @@ final class MountProbes {
                         due(listed.rows(), again),
                         Row::node,
                         row -> {
-                            if (clock.instant().isBefore(end)) {
+                            if (clock.instant().isBefore(end.plus(queued.get()))) {
                                 results.put(Place.of(row), result(row, probe.apply(row)));
                             }
                         });

@@ -95,13 +95,15 @@ public record NodeMountReader(ReadClient client, Namespace namespace) {
                             .in(namespace)
                             .unforwarded();
             Probe probe = probe(client.askOnce(q));
-            return probe instanceof Probe.Down d && failsAlike(node, mount, d.status(), d.words())
-                    ? new Probe.CannotTell(FAILS_ALIKE + d.words())
+            return probe instanceof Probe.Down d
+                    ? nodeFailure(node, mount, d.status(), d.words())
+                            .<Probe>map(Probe.CannotTell::new)
+                            .orElse(probe)
                     : probe;
         } catch (RequestFailedException u) {
             return u.why() instanceof VaultFailure.TimedOut late
-                            && answers(node, mount)
                             && !reloads(node)
+                            && answers(node, mount)
                     ? new Probe.Down(
                             0,
                             "no answer within %s s, although the node answers other requests"
@@ -112,17 +114,24 @@ public record NodeMountReader(ReadClient client, Namespace namespace) {
 
     /// Returns why an error says nothing about the request that got it, as a clause. Empty if it does.
     public Optional<String> nodeFailure(NodeAddress node, int status, String words) {
-        return failsAlike(node, SYSTEM, status, words)
-                ? Optional.of(FAILS_ALIKE + words)
-                : Optional.empty();
+        return nodeFailure(node, SYSTEM, status, words);
     }
 
-    /// Returns true if the node gives the same error without asking the plugin. A blocked audit device fails every request so.
-    private boolean failsAlike(NodeAddress node, MountPath mount, int status, String words) {
-        return status == 500
-                && read(node, mount) instanceof MountReading.NotReadable(VaultFailure.Rejected own)
-                && own.status() == status
-                && own.words().equals(words);
+    /// Finds out whether the node gives the same error without asking the plugin. A blocked audit device fails every request so.
+    private Optional<String> nodeFailure(
+            NodeAddress node, MountPath mount, int status, String words) {
+        if (status != 500 || !(read(node, mount) instanceof MountReading.NotReadable(var why))) {
+            return Optional.empty();
+        }
+        if (why instanceof VaultFailure.RateLimited) {
+            return Optional.of(
+                    "the error may be the node’s own, and %s: %s".formatted(why.brief(), words));
+        }
+        return why instanceof VaultFailure.Rejected own
+                        && own.status() == status
+                        && own.words().equals(words)
+                ? Optional.of(FAILS_ALIKE + words)
+                : Optional.empty();
     }
 
     /// Returns true if the node itself answers about the mount. Vault from 1.21 does that only after the mount's reload.
@@ -139,7 +148,7 @@ public record NodeMountReader(ReadClient client, Namespace namespace) {
         try {
             return !RunningReloadReader.read(client, node).isEmpty();
         } catch (RequestFailedException u) {
-            return NodesReader.isGone(u.why());
+            return NodesReader.isGone(u.why()) || u.why() instanceof VaultFailure.RateLimited;
         }
     }
 
@@ -154,14 +163,15 @@ public record NodeMountReader(ReadClient client, Namespace namespace) {
                     ? new Probe.Serves()
                     : new Probe.CannotTell("the answer isn’t a help text");
         }
+        if (status == 429) {
+            VaultFailure why = FailureParser.of(reply);
+            return why instanceof VaultFailure.RateLimited || why instanceof VaultFailure.QuotaFull
+                    ? Probe.CannotTell.of(why)
+                    : unclear(status, errors);
+        }
         if (!errors.shaped()) {
             return new Probe.CannotTell(
                     "status " + status + " from something other than the server");
-        }
-        if (status == 429) {
-            return FailureParser.of(reply) instanceof VaultFailure.QuotaFull full
-                    ? Probe.CannotTell.of(full)
-                    : Probe.LIMITED;
         }
         if (isPluginError(errors)) {
             return new Probe.Down(status, errors.words());

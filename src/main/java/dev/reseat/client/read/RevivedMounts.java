@@ -45,6 +45,11 @@ public record RevivedMounts(
         return new RevivedMounts(client.probingWithin(limit), traits, clock, seen);
     }
 
+    /// Returns a view of the same data with [ReadClient#repeatingProbes()].
+    RevivedMounts repeating() {
+        return new RevivedMounts(client.repeatingProbes(), traits, clock, seen);
+    }
+
     /// Adds what an earlier session found out.
     public void recall(NodeAddress node, MountLocation mount, String accessor, Instant then) {
         seen.putIfAbsent(new Place(node, mount), new Seen.InJournal(then, accessor));

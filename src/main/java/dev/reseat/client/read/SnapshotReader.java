@@ -240,8 +240,10 @@ public record SnapshotReader(
                         new MountProbes.Found(
                                 earlier.isPresent() ? running(row) : null,
                                 new BalancedProbe(connection, nodes, revived)
-                                        .probe(row.node(), row.mount()));
-        return new Part.Known<>(caches.probes().check(listed, again, probe), clock.instant());
+                                        .probeForSnapshot(row.node(), row.mount()));
+        return new Part.Known<>(
+                caches.probes().check(listed, again, connection.client().pace()::queuedHere, probe),
+                clock.instant());
     }
 
     /// Reads what a mount runs now, because the list of its node is older.

@@ -23,26 +23,25 @@ final class CatalogFinalCheck {
     private CatalogFinalCheck() {}
 
     /// Returns why the step must not be sent now. Empty if it may be sent.
-    static Optional<Stop> stop(Cluster cluster, RateLimit limit, ReloadPlan plan, Step step) {
+    static Optional<Stop> stop(Cluster cluster, ReloadPlan plan, Step step) {
         if (!(plan.choice().target() instanceof CatalogEntry entry)) {
             return Optional.empty();
         }
         return CatalogGuard.forbids(entry, cluster.traits(), Optional.empty())
                 .map(CatalogFinalCheck::forbidden)
-                .or(() -> versions(cluster, limit, plan, step, entry))
+                .or(() -> versions(cluster, plan, step, entry))
                 .or(() -> entry.removes() ? uses(cluster, plan, entry) : Optional.empty());
     }
 
     private static Optional<Stop> versions(
-            Cluster cluster, RateLimit limit, ReloadPlan plan, Step step, CatalogEntry entry) {
+            Cluster cluster, ReloadPlan plan, Step step, CatalogEntry entry) {
         ServerTraits traits = cluster.traits();
         if (entry.removes() && !traits.declaresPlugins()) {
             return Optional.empty();
         }
         Part<Catalog> now =
-                limit.part(() ->
-                        cluster.readVersions(
-                                step.asked(), entry.type(), entry.name(), entry.build().version()));
+                cluster.readVersions(
+                        step.asked(), entry.type(), entry.name(), entry.build().version());
         if (now.known().isPresent()) {
             return CatalogGuard.forbids(entry, traits, now.known())
                     .map(CatalogFinalCheck::forbidden)

@@ -82,7 +82,7 @@ public final class CheckAgain {
                         .collect(Collectors.groupingBy(FailedReload::mount));
         this.cluster = cluster;
         this.recorder = recorder;
-        this.clock = clock;
+        this.clock = new PacedClock(clock, cluster.pacing());
     }
 
     /// Checks an ended run. Blocks.
@@ -279,7 +279,7 @@ public final class CheckAgain {
 
     private void connections(List<PlannedNode> nodes) {
         if (!recorder.run().plan().changesSettings()) {
-            new ConnectionWatcher(cluster, recorder, clock, () -> true).again(nodes);
+            new ConnectionWatcher(cluster, recorder, () -> true).again(nodes);
         } else if (!nodes.isEmpty()) {
             new ConnectionMoveWatcher(new Readings(cluster, clock), recorder)
                     .again(nodes.getFirst());
@@ -503,7 +503,7 @@ public final class CheckAgain {
 
     private Probe probe(Cluster at, MountLocation mount, String node, NodeAddress address) {
         probed.add(new DownMount.Key(mount, node));
-        Probe probe = new RateLimit(clock).probe(() -> at.probe(address, mount.path()));
+        Probe probe = at.probe(address, mount.path());
         String name = mount.seenFrom(recorder.run().plan().origin().namespace());
         if (!(probe instanceof Probe.CannotTell)) {
             looked.incrementAndGet();

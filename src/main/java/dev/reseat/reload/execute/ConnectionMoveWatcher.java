@@ -157,8 +157,7 @@ record ConnectionMoveWatcher(Readings readings, EventRecorder recorder) {
     }
 
     private Part<DatabaseConnection> read(NodeAddress node, Connections.Config connection) {
-        return new RateLimit(readings.clock())
-                .part(() -> cluster().readConnection(node, connection.engine(), connection.name()));
+        return cluster().readConnection(node, connection.engine(), connection.name());
     }
 
     private void record(ConnectionResult result, String node) {

@@ -57,7 +57,6 @@ final class ConnectionWatcher {
 
     private final Cluster cluster;
     private final EventRecorder recorder;
-    private final RateLimit limit;
     private final BooleanSupplier watching;
     private final ReloadPlan plan;
     private final Map<Config, PlannedConnection> planned = new HashMap<>();
@@ -65,11 +64,9 @@ final class ConnectionWatcher {
     /// The planned connections by what they are set to. Others with the same setting start the same build.
     private final Map<List<String>, PlannedConnection> alike = new HashMap<>();
 
-    ConnectionWatcher(
-            Cluster cluster, EventRecorder recorder, RunClock clock, BooleanSupplier watching) {
+    ConnectionWatcher(Cluster cluster, EventRecorder recorder, BooleanSupplier watching) {
         this.cluster = cluster;
         this.recorder = recorder;
-        this.limit = new RateLimit(clock);
         this.watching = watching;
         this.plan = recorder.run().plan();
         for (PlannedConnection c : plan.connections()) {
@@ -129,8 +126,7 @@ final class ConnectionWatcher {
             return;
         }
         PlannedNode asked = nodes.stream().filter(this::opens).findFirst().orElse(nodes.getFirst());
-        Part<List<String>> listed =
-                limit.part(() -> cluster.listConnections(asked.asked(), engine));
+        Part<List<String>> listed = cluster.listConnections(asked.asked(), engine);
         List<String> names = listed.known().orElse(List.of());
         List<ConnectionResult> unread = new ArrayList<>();
         Map<List<String>, List<DatabaseConnection>> bySetting = new LinkedHashMap<>();
@@ -141,8 +137,7 @@ final class ConnectionWatcher {
                         && watching.getAsBoolean();
                 tried++) {
             String name = names.get(tried);
-            Part<DatabaseConnection> read =
-                    limit.part(() -> cluster.readConnection(asked.asked(), engine, name));
+            Part<DatabaseConnection> read = cluster.readConnection(asked.asked(), engine, name);
             DatabaseConnection found = read.known().filter(DatabaseConnection::read).orElse(null);
             if (found == null) {
                 Config config = new Config(engine, name);
@@ -339,8 +334,7 @@ final class ConnectionWatcher {
     }
 
     private Part<PluginProgram> program(DatabaseConnection c, PlannedNode node) {
-        return limit.part(() ->
-                cluster.readProgram(node.asked(), PluginType.DATABASE, c.plugin(), version(c)));
+        return cluster.readProgram(node.asked(), PluginType.DATABASE, c.plugin(), version(c));
     }
 
     private static Optional<String> missing(Part<PluginProgram> row) {

@@ -352,7 +352,7 @@ final class DamageSurvey {
     private Probe probe(
             PlannedNode node, Cluster there, MountLocation mount, Found found, Readings readings) {
         DownMount.Key key = new DownMount.Key(mount, node.name());
-        Supplier<Probe> ask = () -> readings.probe(probeQuestion(node, mount)).answer();
+        Supplier<Probe> ask = () -> readings.ask(probeQuestion(node, mount)).answer();
         Probe probe = ask.get();
         boolean missed =
                 probe instanceof Probe.CannotTell

@@ -35,9 +35,6 @@ record LagCheck(Cluster cluster, EventRecorder recorder, RunClock clock, List<No
     }
 
     private Optional<Long> applied(NodeAddress node) {
-        return new RateLimit(clock)
-                .part(() -> cluster.readRaftPosition(node))
-                .known()
-                .map(RaftPosition::applied);
+        return cluster.readRaftPosition(node).known().map(RaftPosition::applied);
     }
 }

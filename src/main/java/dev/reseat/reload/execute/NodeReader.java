@@ -108,7 +108,7 @@ final class NodeReader {
         MountReading seen = silent;
         long took = 0;
         if (seen == null) {
-            Readings.Timed<MountReading> read = readings.mount(mountQuestion(mount));
+            Readings.Timed<MountReading> read = readings.ask(mountQuestion(mount));
             seen = read.answer();
             took = read.took().toMillis();
         }
@@ -196,10 +196,9 @@ final class NodeReader {
         if (!useful) {
             return;
         }
-        Duration start = clock.elapsed();
-        TestResult result =
-                new RateLimit(clock).test(() -> readings.cluster().test(planned.asked(), read));
-        long took = clock.elapsed().minus(start).toMillis();
+        Duration start = clock.elapsedHere();
+        TestResult result = readings.cluster().test(planned.asked(), read);
+        long took = clock.elapsedHere().minus(start).toMillis();
         recorder.record(
                 (n, at) -> new ReloadEvent.Tested(n, at, new CellRef(mount, node), result, took));
     }
@@ -211,7 +210,7 @@ final class NodeReader {
         if (silent != null || !hangBudget.lasts()) {
             return false;
         }
-        Readings.Timed<Probe> sent = readings.probe(probeQuestion(mount));
+        Readings.Timed<Probe> sent = readings.ask(probeQuestion(mount));
         Probe probe = hangBudget.spend(sent.answer());
         long took = sent.took().toMillis();
         if (probe instanceof Probe.Serves) {

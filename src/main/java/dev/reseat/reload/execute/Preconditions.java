@@ -41,9 +41,7 @@ public final class Preconditions {
     Optional<Stop> reasonToStop(Step step) {
         return token(step)
                 .or(() -> nodes(step))
-                .or(() ->
-                        CatalogFinalCheck.stop(
-                                readings.cluster(), new RateLimit(readings.clock()), plan, step));
+                .or(() -> CatalogFinalCheck.stop(readings.cluster(), plan, step));
     }
 
     /// Only the server decides if the token is valid. Its expiry time is not compared, because this computer's clock may
@@ -79,7 +77,7 @@ public final class Preconditions {
                         .formatted(Plurals.of(left, "use"), subject, needed));
     }
 
-    private Optional<Stop> nodes(Step step) {
+    Optional<Stop> nodes(Step step) {
         return switch (readings.part(NODES)) {
             case Part.Known<List<Node>>(var nodes, _) ->
                     asked(nodes, step)

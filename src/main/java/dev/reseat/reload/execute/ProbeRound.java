@@ -43,13 +43,13 @@ final class ProbeRound {
                         leftOut.incrementAndGet();
                         return;
                     }
-                    Duration begun = clock.elapsed();
+                    Duration begun = clock.elapsedHere();
                     Cluster there =
                             mount.namespace().equals(cluster.namespace())
                                     ? cluster
                                     : cluster.in(mount.namespace());
                     if (hangBudget.spend(probe.apply(there, mount)) instanceof Probe.CannotTell
-                            && clock.elapsed().minus(begun).compareTo(SLOW) > 0) {
+                            && clock.elapsedHere().minus(begun).compareTo(SLOW) > 0) {
                         // The node hangs, so each further mount would wait as long.
                         hangBudget.end();
                     }

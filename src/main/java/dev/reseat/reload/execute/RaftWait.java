@@ -78,7 +78,7 @@ final class RaftWait {
     }
 
     private Optional<RaftPosition> read(NodeAddress node) {
-        return new RateLimit(clock).part(() -> cluster.readRaftPosition(node)).known();
+        return cluster.readRaftPosition(node).known();
     }
 
     /// Pauses for some time, but only until the standby has [#begun()].

@@ -2,7 +2,6 @@ package dev.reseat.reload.execute;
 
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.NodeAddress;
-import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.wave.Lanes;
@@ -31,14 +30,17 @@ final class Readings {
     private static final System.Logger LOG = System.getLogger(Readings.class.getName());
 
     /// Time by which an answer may be older than that of an earlier check.
-    private static final Duration FRESH = Duration.ofSeconds(1);
+    static final Duration FRESH = Duration.ofSeconds(1);
 
     private final Cluster cluster;
     private final RunClock clock;
     private final AtomicInteger pauses = new AtomicInteger();
     private final Map<Question<?>, Timed<?>> ahead = new ConcurrentHashMap<>();
     private volatile @Nullable Timed<Cluster.Identified> identified;
-    private volatile boolean waited;
+    private int pausesBeforeWave;
+
+    /// The longest time that a check has waited for an answer since the last wave.
+    private Duration slowest = Duration.ZERO;
 
     /// Arrival of the newest answer that a check has used, and of the newest that was no probe.
     private Duration newest;
@@ -47,12 +49,9 @@ final class Readings {
 
     /// An answer with its times, by [RunClock#elapsed()].
     ///
+    /// @param took the server's own time, by [RunClock#elapsedHere()]
     /// @param pauses the number of pauses before it was asked for
-    record Timed<T>(T answer, Duration asked, Duration arrived, int pauses) {
-        Duration took() {
-            return arrived.minus(asked);
-        }
-    }
+    record Timed<T>(T answer, Duration asked, Duration arrived, Duration took, int pauses) {}
 
     Readings(Cluster cluster, RunClock clock) {
         this.cluster = cluster;
@@ -79,9 +78,13 @@ final class Readings {
             }
 
             @Override
+            public Duration elapsedHere() {
+                return clock.elapsedHere();
+            }
+
+            @Override
             public void pause(Duration time) {
                 pauses.incrementAndGet();
-                waited = true;
                 clock.pause(time);
             }
         };
@@ -99,7 +102,7 @@ final class Readings {
     void askAhead(List<Question<?>> questions, Executor threads) {
         ahead.clear();
         Cluster.Identified nodes = identifiedNodes();
-        waited = false;
+        beginWave();
         try (Wave wave = new Wave(threads)) {
             for (Question<?> question : fitting(questions, nodes)) {
                 wave.run(() -> askAhead(question, nodes));
@@ -108,6 +111,11 @@ final class Readings {
         if (nodes.outdated()) {
             ahead.clear();
         }
+    }
+
+    private synchronized void beginWave() {
+        pausesBeforeWave = pauses.get();
+        slowest = Duration.ZERO;
     }
 
     private void askAhead(Question<?> question, Cluster.Identified nodes) {
@@ -145,9 +153,9 @@ final class Readings {
         return fitting;
     }
 
-    /// Returns true if a check has paused since the last wave, or has had a slow answer. The client waits out a rate limit so.
-    boolean waited() {
-        return waited;
+    /// Returns true if a check has paused since the last wave, or has had an answer that took this long.
+    synchronized boolean waited(Duration slow) {
+        return pauses.get() > pausesBeforeWave || slowest.compareTo(slow) >= 0;
     }
 
     /// Drops all answers of the wave, because somebody else is changing the mounts.
@@ -155,24 +163,12 @@ final class Readings {
         ahead.clear();
     }
 
-    /// Reads a part, and waits out a rate limit.
     <T> Part<T> part(Question<Part<T>> question) {
-        return new RateLimit(clock()).part(() -> once(question).answer());
+        return ask(question).answer();
     }
 
-    /// Reads a mount, and waits out a rate limit.
-    Timed<MountReading> mount(Question.OfMount question) {
-        return new RateLimit(clock())
-                .retried(() -> once(question), read -> RateLimit.pauseAfter(read.answer()));
-    }
-
-    /// Probes a mount, and waits out a rate limit.
-    Timed<Probe> probe(Question.OfProbe question) {
-        return new RateLimit(clock())
-                .retried(() -> once(question), sent -> RateLimit.pauseAfter(sent.answer()));
-    }
-
-    private <T> Timed<T> once(Question<T> question) {
+    /// Takes the wave's answer if it still holds, or else asks the server.
+    <T> Timed<T> ask(Question<T> question) {
         // Only its own question has stored an answer.
         @SuppressWarnings("unchecked")
         Timed<T> early = (Timed<T>) ahead.remove(question);
@@ -186,9 +182,7 @@ final class Readings {
 
     private synchronized void used(Question<?> question, Timed<?> answer) {
         Duration arrived = answer.arrived();
-        if (!isFresh(answer.asked(), arrived)) {
-            waited = true;
-        }
+        slowest = Collections.max(List.of(slowest, arrived.minus(answer.asked())));
         newest = Collections.max(List.of(newest, arrived));
         if (!(question instanceof Question.OfProbe)) {
             newestReading = Collections.max(List.of(newestReading, arrived));
@@ -210,7 +204,9 @@ final class Readings {
     private <T> Timed<T> timed(Supplier<T> reading) {
         int before = pauses.get();
         Duration asked = clock.elapsed();
+        Duration begun = clock.elapsedHere();
         T answer = reading.get();
-        return new Timed<>(answer, asked, clock.elapsed(), before);
+        return new Timed<>(
+                answer, asked, clock.elapsed(), clock.elapsedHere().minus(begun), before);
     }
 }

@@ -11,6 +11,11 @@ public interface RunClock {
     /// Monotonic time since a fixed moment. Use it for time limits.
     Duration elapsed();
 
+    /// Monotonic time without the calling thread's waits in Reseat's own queue. Use it to measure how long a server took.
+    default Duration elapsedHere() {
+        return elapsed();
+    }
+
     /// Blocks the calling thread.
     void pause(Duration time);
 }

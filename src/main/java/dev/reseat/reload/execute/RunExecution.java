@@ -172,6 +172,7 @@ public final class RunExecution {
         }
         checksTook = clock.elapsed().minus(begun);
         logs.open(step, threads);
+        cluster.pacing().makeRoom();
         // Reading before a large step takes time, so check again if the user stopped the run.
         return !stopAsked || stopByPerson(step);
     }
@@ -256,8 +257,7 @@ public final class RunExecution {
             new ActiveNodeTracker(cluster, recorder, clock).follow(threads, () -> watching);
         }
         if (watching) {
-            new ConnectionWatcher(cluster, recorder, clock, () -> watching)
-                    .after(step, () -> stopAsked);
+            new ConnectionWatcher(cluster, recorder, () -> watching).after(step, () -> stopAsked);
             survey.after(step);
         } else {
             giveUpRest(step);
@@ -312,10 +312,10 @@ public final class RunExecution {
 
     private void reload(Step step, AtomicReference<Duration> answered) {
         Answer answer = new Answer.Lost("Reseat failed while it waited for the answer");
-        Duration sent = clock.elapsed();
+        Duration sent = clock.elapsedHere();
         try {
             Answer told = secrets.redact(cluster.send(step.asked(), secrets.fill(step.wire())));
-            Duration took = clock.elapsed().minus(sent);
+            Duration took = clock.elapsedHere().minus(sent);
             answer = new RefusalCheck(cluster, recorder.run()).checked(step, told, took);
             answer = new RunningReloads(readings()).ended(step, answer, () -> watching);
         } finally {

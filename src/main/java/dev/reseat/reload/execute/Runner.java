@@ -21,7 +21,7 @@ public final class Runner {
     public Runner(Cluster cluster, Journal journal, RunClock clock, Executor threads) {
         this.cluster = cluster;
         this.journal = journal;
-        this.clock = clock;
+        this.clock = new PacedClock(clock, cluster.pacing());
         this.threads = threads;
     }
 

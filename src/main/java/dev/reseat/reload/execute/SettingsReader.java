@@ -72,7 +72,7 @@ record SettingsReader(Readings readings, ReloadRun run, Executor threads) {
                     if (gone.get() || (pinned && pins.isEmpty())) {
                         return;
                     }
-                    switch (readings.mount(new Question.OfMount(asked, mount.path())).answer()) {
+                    switch (readings.ask(new Question.OfMount(asked, mount.path())).answer()) {
                         case MountReading.Own own when !mount.isNot(own) -> {
                             Map<MountPath, String> pinOf = pins.orElse(Map.of());
                             String version =

@@ -2,6 +2,7 @@ package dev.reseat.reload.rehearsal;
 
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.execute.PacedClock;
 import dev.reseat.reload.execute.RunClock;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
@@ -53,7 +54,7 @@ public final class Rehearsal {
         this.records = records;
         this.cluster = cluster;
         this.address = address;
-        this.clock = clock;
+        this.clock = new PacedClock(clock, cluster.pacing());
         this.mounts = mounts;
     }
 

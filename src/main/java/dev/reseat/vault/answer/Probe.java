@@ -3,8 +3,6 @@ package dev.reseat.vault.answer;
 /// Result of a harmless help request to a mount (`GET <mount>/?help=1`). Any valid token may send it, and the plugin itself
 /// answers.
 public sealed interface Probe {
-    /// A quota has kept the probe from the mount.
-    Probe LIMITED = new CannotTell(VaultFailure.RATE_LIMITED, true);
 
     record Serves() implements Probe {}
 
@@ -42,7 +40,7 @@ public sealed interface Probe {
 
     /// The result says nothing about the mount: forwarded, no answer, or a bad token.
     ///
-    /// @param limited true if a quota has kept the probe from the mount, so that it can be sent again
+    /// @param limited true if a limit has refused the probe
     record CannotTell(String why, boolean limited) implements Probe {
         public CannotTell(String why) {
             this(why, false);

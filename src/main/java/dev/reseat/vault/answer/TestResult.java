@@ -21,7 +21,7 @@ public sealed interface TestResult {
 
     /// The result says nothing about the mount: forwarded, no answer, a bad token, or a path that is no test.
     ///
-    /// @param limited true if a quota has kept the read from the mount, so that it can be sent again
+    /// @param limited true if a limit has refused the read
     record Unclear(String why, boolean limited) implements TestResult {
         public Unclear(String why) {
             this(why, false);

@@ -15,7 +15,7 @@ public sealed interface VaultFailure {
     /// A server's answer to every request in a namespace that doesn't exist.
     String NO_NAMESPACE = "namespace not found";
 
-    /// The clause of [RateLimited].
+    /// The usual clause of [RateLimited].
     String RATE_LIMITED = "the server’s rate limit was reached";
 
     FailedRequest tried();
@@ -90,10 +90,8 @@ public sealed interface VaultFailure {
 
     record NotFound(FailedRequest tried, String words) implements VaultFailure {}
 
-    /// A rate limit is reached (429 with its text, recorded as "quota-health").
-    ///
-    /// @param pause the time after which the server wants to be asked again; one second if it doesn't tell
-    record RateLimited(FailedRequest tried, String words, Duration pause) implements VaultFailure {}
+    /// A limit of the server (recorded as "quota-health") or of a gateway has refused the request, and Reseat waits no longer.
+    record RateLimited(FailedRequest tried, String clause, String words) implements VaultFailure {}
 
     /// A lease count quota is full (429). Waiting doesn't help until leases end.
     record QuotaFull(FailedRequest tried, String words) implements VaultFailure {}
@@ -175,7 +173,7 @@ public sealed interface VaultFailure {
             case NotFound f when f.words().equals(NO_NAMESPACE) ->
                     "the server doesn’t have this namespace";
             case NotFound _ -> "the server has nothing by that name";
-            case RateLimited _ -> RATE_LIMITED;
+            case RateLimited f -> f.clause();
             case QuotaFull f -> "the server answered “" + f.words() + "”";
             case Rejected f -> "the server refused with status " + f.status();
             case NotVault f ->

@@ -232,7 +232,11 @@ class ProxiedConnectionsTest {
                                 .proxyAuthenticator(proxies.authenticator())
                                 .build(),
                         new NetworkSetup(
-                                proxies, new Handshakes(), List.of(), Transport.DIRECT, null));
+                                proxies,
+                                new Handshakes(),
+                                List.of(),
+                                Transport.DIRECT,
+                                RequestPace.OFF));
         NodeAddress server = new NodeAddress("http://vault.example:8200");
 
         Answer answer = Reloads.line(server, clients).send(server, Reloads.mounts(), () -> false);

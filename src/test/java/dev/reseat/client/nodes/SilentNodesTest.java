@@ -12,6 +12,7 @@ import dev.reseat.client.Reloads;
 import dev.reseat.client.http.HttpClients;
 import dev.reseat.client.http.ReadClient;
 import dev.reseat.client.http.RequestFailedException;
+import dev.reseat.client.http.RequestPace;
 import dev.reseat.client.http.TrustedAddresses;
 import dev.reseat.client.read.NodeMountReader;
 import dev.reseat.client.send.ReloadSender;
@@ -94,12 +95,14 @@ class SilentNodesTest {
         AtomicInteger asked = new AtomicInteger();
         CompletableFuture<JsonNode> thawed = new CompletableFuture<>();
         NodeHealth health =
-                new NodeHealth(_ -> {
-                    if (asked.incrementAndGet() == 1) {
-                        throw new RequestFailedException(late);
-                    }
-                    return thawed.join();
-                });
+                new NodeHealth(
+                        _ -> {
+                            if (asked.incrementAndGet() == 1) {
+                                throw new RequestFailedException(late);
+                            }
+                            return thawed.join();
+                        },
+                        RequestPace.OFF);
         assertEquals("sent", health.at(node, () -> "sent", VaultFailure::brief));
         assertThrows(RequestFailedException.class, () -> health.of(node));
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.HandClock;
 import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.ExternalMounts.Row;
@@ -27,6 +28,7 @@ class MountProbesTest {
 
     private final HandClock clock = new HandClock(Instant.parse("2026-12-01T10:00:00Z"));
     private MountProbes probes = new MountProbes(clock);
+    private Duration queued = Duration.ZERO;
     private Duration each = Duration.ZERO;
     private final Map<String, Probe> answers = new HashMap<>();
     private final Map<String, PluginBuild> builds = new HashMap<>();
@@ -51,6 +53,7 @@ class MountProbesTest {
                 .check(
                         new ExternalMounts(rows, List.of()),
                         again,
+                        () -> queued,
                         row -> {
                             String path = row.mount().path().value();
                             asked.add(path);
@@ -133,6 +136,7 @@ class MountProbesTest {
                 .check(
                         new ExternalMounts(rows, List.of()),
                         true,
+                        () -> queued,
                         row ->
                                 new MountProbes.Found(
                                         null,
@@ -154,7 +158,7 @@ class MountProbesTest {
 
     @Test
     void aMountWithoutAClearAnswerDoesNotWaitForItsTurn() {
-        answers.put("m99/", Probe.LIMITED);
+        answers.put("m99/", new Probe.CannotTell(VaultFailure.RATE_LIMITED, true));
         assertEquals(1, unanswered(many(200)).size());
         answers.clear();
         assertEquals(List.of(), unanswered(many(200)));
@@ -213,5 +217,15 @@ class MountProbesTest {
         refresh(true, many(100));
         assertTrue(asked.size() <= 16, asked::toString);
         assertEquals(List.of(), asked.stream().filter(first::contains).toList(), "others first");
+    }
+
+    @Test
+    void theWaitForARateLimitEndsNoRefresh() {
+        each = Duration.ofSeconds(5);
+        queued = each.multipliedBy(100);
+
+        refresh(true, many(100));
+
+        assertEquals(100, asked.size());
     }
 }

@@ -40,7 +40,6 @@ import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.wave.Lanes;
-import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -397,13 +396,6 @@ class SilenceTest {
             run = run.after(e);
         }
         assertTrue(PendingVersions.of(run).none());
-    }
-
-    @Test
-    void aProbeThatAQuotaRefusesIsSentAgain() {
-        Iterator<Probe> answers =
-                List.of(Probe.LIMITED, Probe.LIMITED, RecordedCalls.SERVES).iterator();
-        assertEquals(RecordedCalls.SERVES, new RateLimit(clock).probe(answers::next));
     }
 
     @Test

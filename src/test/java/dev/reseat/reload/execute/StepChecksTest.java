@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
@@ -119,7 +120,6 @@ class StepChecksTest {
         assertEquals(1, beforeReload("probe"));
     }
 
-    /// The client waits out a rate limit inside a reading.
     @Test
     void afterASlowAnswerTheLeadIsCheckedAgain() throws Exception {
         cluster.nodes(() -> passed(10) ? OTHER_LEADER : known(Example.threeNodes()))
@@ -129,6 +129,94 @@ class StepChecksTest {
                 });
 
         assertEquals(Stop.Code.NODES_CHANGED, stop(stage.run(cluster, plan)));
+        assertEquals(List.of(), cluster.sends());
+    }
+
+    /// Lets a reading wait in the client's queue.
+    private void queue(int seconds) {
+        stage.clock.pause(Duration.ofSeconds(seconds));
+        cluster.pacing().queue(Duration.ofSeconds(seconds));
+    }
+
+    @Test
+    void afterEachLongWaitTheChecksAreMadeAgainWithTheLeaderLast() throws Exception {
+        AtomicInteger refused = new AtomicInteger();
+        cluster.reads((_, _, since) -> {
+            if (refused.incrementAndGet() <= 2) {
+                cluster.pacing().waitLong();
+            }
+            return own(since == null ? OLD : NEW);
+        });
+
+        assertEquals(Word.VERIFIED, SimulatedRun.word(stage.run(cluster, plan)));
+        assertEquals(3, beforeReload("token"));
+        assertEquals("nodes", lastBeforeReload());
+    }
+
+    private String lastBeforeReload() {
+        return cluster.calls().stream().takeWhile(c -> !c.startsWith("reload")).toList().getLast();
+    }
+
+    @Test
+    void aThirdOutdatedPassStopsWithoutSending() throws Exception {
+        cluster.reads((_, _, _) -> {
+            cluster.pacing().waitLong();
+            return own(OLD);
+        });
+
+        assertEquals(Stop.Code.CHECK_FAILED, stop(stage.run(cluster, plan)));
+        assertEquals(3, beforeReload("token"));
+        assertEquals(List.of(), cluster.sends());
+    }
+
+    @Test
+    void aDistantServerStillGetsItsChange() throws Exception {
+        cluster.nodes(() -> {
+            stage.clock.pause(Duration.ofSeconds(2));
+            return known(Example.threeNodes());
+        });
+
+        assertEquals(Word.VERIFIED, SimulatedRun.word(stage.run(cluster, plan)));
+    }
+
+    @Test
+    void spacingCausesNoSecondPassButTheLeaderIsReadLast() throws Exception {
+        cluster.probes((_, _, _) -> {
+            queue(20);
+            return RecordedCalls.SERVES;
+        });
+
+        assertEquals(Word.VERIFIED, SimulatedRun.word(stage.run(cluster, plan)));
+        assertEquals(1, beforeReload("token"));
+        assertEquals("nodes", lastBeforeReload());
+    }
+
+    @Test
+    void afterASecondBlockTheStepIsFinishedAndNoOtherBegins() throws Exception {
+        ReloadPlan two = SimulatedRun.local(2);
+        ScriptedCluster blocking = stage.cluster(two);
+        blocking.probes((_, _, since) -> {
+            if (since != null) {
+                blocking.pacing().block("a quota has blocked Reseat");
+            }
+            return RecordedCalls.SERVES;
+        });
+
+        ReloadRun run = stage.run(blocking, two);
+
+        assertEquals(1, blocking.sends().size());
+        assertEquals(1, run.cells().counts().verified());
+        assertTrue(run.stopped().orElseThrow().why().contains("a quota has blocked Reseat"));
+    }
+
+    @Test
+    void aReadingThatALimitKeepsRefusingStopsTheRun() throws Exception {
+        cluster.nodes(() ->
+                new Part.Unreadable<>(
+                        new VaultFailure.RateLimited(
+                                Example.tried(), VaultFailure.RATE_LIMITED, "")));
+
+        assertTrue(stage.run(cluster, plan).stopped().orElseThrow().why().contains("rate limit"));
         assertEquals(List.of(), cluster.sends());
     }
 
