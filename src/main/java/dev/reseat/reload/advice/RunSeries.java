@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// A run and the earlier ones that it repairs, continues or undoes. Their mounts connect them, so a repair belongs to its move
@@ -293,6 +294,21 @@ public record RunSeries(List<ReloadRun> runs) {
         return runs.reversed().stream()
                 .filter(r -> stillPending(r).stream().anyMatch(m -> !m.isEmpty()))
                 .findFirst();
+    }
+
+    /// Names the nodes at which mounts are left to continue with. Empty if that is all nodes of their run, or none.
+    public List<String> nodesLeft() {
+        ReloadRun run = leavingMounts().orElse(null);
+        if (run == null) {
+            return List.of();
+        }
+        List<BitSet> pending = stillPending(run);
+        List<String> left =
+                IntStream.range(0, pending.size())
+                        .filter(n -> !pending.get(n).isEmpty())
+                        .mapToObj(n -> run.plan().nodes().get(n).name())
+                        .toList();
+        return left.size() == pending.size() ? List.of() : left;
     }
 
     /// Returns true if the user has rehearsed the move, or the way back once that is taken.

@@ -106,7 +106,8 @@ public final class ReloadPanelView extends VBox {
                 here,
                 model.checkAgain().busyProperty().get(),
                 model.assessmentProperty().get(),
-                here && run.over() ? model.nextSteps().of(run.run(), known) : NextSteps.NONE);
+                here && run.over() ? model.nextSteps().of(run.run(), known) : NextSteps.NONE,
+                model.nextSteps().nodesLeft());
     }
 
     private void showRun() {

@@ -1,5 +1,6 @@
 package dev.reseat.ui.reload.model;
 
+import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.state.Damage;
@@ -12,6 +13,7 @@ import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
@@ -27,6 +29,7 @@ public final class NextStepsModel {
     private final ReadOnlyObjectWrapper<NextSteps> listed =
             new ReadOnlyObjectWrapper<>(NextSteps.NONE);
     private Optional<Question> asked = Optional.empty();
+    private List<String> nodesLeft = List.of();
     private boolean open;
     private boolean answered;
     private Runnable onAnswer = () -> {};
@@ -94,7 +97,8 @@ public final class NextStepsModel {
     }
 
     private void answer(Question q) {
-        show(q, q.session().nextSteps(q.session().series(q.run()), q.now()));
+        RunSeries series = q.session().series(q.run());
+        show(q, q.session().nextSteps(series, q.now()), series.nodesLeft());
         threads.fx()
                 .execute(() ->
                         open &=
@@ -102,11 +106,12 @@ public final class NextStepsModel {
                                         .isEmpty());
     }
 
-    private void show(Question q, NextSteps steps) {
+    private void show(Question q, NextSteps steps, List<String> left) {
         threads.fx()
                 .execute(() -> {
                     if (asked.filter(a -> a.isAbout(q.session(), q.run())).isPresent()) {
                         answered = true;
+                        nodesLeft = left;
                         listed.set(steps);
                         onAnswer.run();
                     }
@@ -120,6 +125,11 @@ public final class NextStepsModel {
             return Optional.of(listed.get().best());
         }
         return Optional.empty();
+    }
+
+    /// Returns [RunSeries#nodesLeft] for the newest list.
+    public List<String> nodesLeft() {
+        return nodesLeft;
     }
 
     /// Sets the action that follows each list, also an unchanged one.

@@ -5,6 +5,7 @@ import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.NodeNames;
 import dev.reseat.vault.snapshot.Assessment;
+import java.util.List;
 import java.util.Optional;
 
 /// A run, with everything else that its page depends on.
@@ -14,6 +15,7 @@ import java.util.Optional;
 /// @param here true if the window shows the cluster and namespace of the run
 /// @param cluster the cluster as read since; empty until it is read
 /// @param next what the user can do; nothing unless the run is [#open()]
+/// @param nodesLeft as in `RunSeries`
 public record RunSituation(
         RunView view,
         boolean past,
@@ -21,7 +23,8 @@ public record RunSituation(
         boolean here,
         boolean checking,
         Optional<Assessment> cluster,
-        NextSteps next) {
+        NextSteps next,
+        List<String> nodesLeft) {
     public ReloadRun run() {
         return view.run();
     }

@@ -23,14 +23,12 @@ import dev.reseat.ui.reload.model.RunSummary;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountLocation;
-import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /// Shows the [NextSteps] of a run as cards. Each button leads to a new plan and sends nothing. Pure.
@@ -272,14 +270,8 @@ final class NextStepCards {
 
     /// Names the nodes that are left if the run has stopped between them. The step itself takes all nodes.
     private String continues(NextStep step) {
-        Set<MountPath> mounts = Set.copyOf(step.mounts());
-        List<String> left =
-                run.placedCells()
-                        .filter(p -> mounts.contains(p.mount().path()) && !run.touched(p.place()))
-                        .map(p -> p.node().name())
-                        .distinct()
-                        .toList();
-        if (!step.allNodes() || left.isEmpty() || left.size() == run.nodes().size()) {
+        List<String> left = now.nodesLeft();
+        if (!step.allNodes() || left.isEmpty()) {
             return Messages.text("run.continue.with", where(step));
         }
         return Messages.text("run.continue.left", where(step), RunSummary.named(left), left.size());

@@ -41,7 +41,8 @@ public record PageButtons(Optional<FollowUp> step, boolean checks, String text) 
                         true,
                         false,
                         Optional.of(now),
-                        next);
+                        next,
+                        List.of());
         List<Card> cards = new NextStepCards(page, actions).cards();
         List<Action> blue =
                 cards.stream()

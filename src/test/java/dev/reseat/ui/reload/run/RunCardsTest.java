@@ -28,6 +28,7 @@ import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.state.OtherMounts;
 import dev.reseat.reload.state.Progress;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.ui.changes.ChangedSample;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
@@ -120,7 +121,15 @@ public class RunCardsTest {
                             ? NextSteps.CHECK_FIRST
                             : Plans.after(RunSeries.of(run.run()), now);
         }
-        return new RunSituation(run, past, known, here, false, Optional.of(now), next);
+        return new RunSituation(
+                run,
+                past,
+                known,
+                here,
+                false,
+                Optional.of(now),
+                next,
+                RunSeries.of(run.run()).nodesLeft());
     }
 
     private List<Card> cards(RunSituation now) {
@@ -730,7 +739,16 @@ public class RunCardsTest {
                         List.of());
 
         List<Action> actions =
-                cards(new RunSituation(view(), true, true, true, false, Optional.empty(), later))
+                cards(
+                                new RunSituation(
+                                        view(),
+                                        true,
+                                        true,
+                                        true,
+                                        false,
+                                        Optional.empty(),
+                                        later,
+                                        List.of()))
                         .stream()
                         .filter(card -> card.id().equals("reload-next"))
                         .flatMap(card -> card.lines().stream())
@@ -839,5 +857,16 @@ public class RunCardsTest {
         assertEquals(
                 List.of("Continue with docs/ (bao-2 is left)…"),
                 blue(cards(situation(view(), false, true, true, now))));
+
+        ReloadRun stopped = runs.run();
+        begin(Plans.atNodes(cluster, Example.threeNodes().subList(1, 2)))
+                .sent(0)
+                .done(0)
+                .seen(0, 0, Plans.OLD)
+                .closed();
+        assertEquals(
+                List.of("bao-2"),
+                new RunSeries(List.of(stopped, runs.run())).nodesLeft(),
+                "also after a reload of one node");
     }
 }
