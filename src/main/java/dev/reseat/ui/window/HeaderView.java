@@ -57,6 +57,7 @@ final class HeaderView extends HBox {
     private final List<Region> givesWay;
 
     private boolean narrow;
+    private boolean tokenWarns;
     private String nodesWhole = "";
     private String nodesShort = "";
 
@@ -144,6 +145,9 @@ final class HeaderView extends HBox {
         if (narrow) {
             shown.remove(product);
         }
+        if (tokenWarns) {
+            shown.remove(plan);
+        }
         while (!shown.isEmpty()
                 && needed(shown) > getWidth() - snappedLeftInset() - snappedRightInset()) {
             shown.removeFirst();
@@ -158,8 +162,8 @@ final class HeaderView extends HBox {
     }
 
     private double needed(List<Region> shown) {
-        // Product and token are hidden to fit the place, before name or namespace is cut.
-        boolean whole = shown.contains(place) && shown.contains(token);
+        // Product and token are hidden to fit the place or a plan, before name or namespace is cut.
+        boolean whole = shown.contains(token) && (shown.contains(place) || shown.contains(plan));
         double always =
                 getManagedChildren().stream()
                         .filter(c -> !givesWay.contains(c) && !c.equals(nodePart))
@@ -234,6 +238,7 @@ final class HeaderView extends HBox {
         namespace.setAccessibleText(about);
         fill(product, facts.product());
         facts.token().ifPresentOrElse(t -> fill(token, t), () -> token.setText(""));
+        tokenWarns = facts.token().filter(t -> t.tone() != Tone.NEUTRAL).isPresent();
         showLamps(facts.lamps());
     }
 

@@ -12,6 +12,7 @@ import dev.reseat.ui.kit.Theme;
 import dev.reseat.ui.window.fixtures.Gallery;
 import dev.reseat.ui.window.fixtures.Headless;
 import dev.reseat.ui.window.fixtures.Pictures;
+import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
@@ -100,7 +101,7 @@ class HeaderRoomTest {
     void whatHasGoneIsSaidByTheTooltipOfTheName() {
         Toolkit.run(() -> {
             assertTrue(shows(header(1280, 100), "OpenBao 2.7.2"));
-            assertTrue(shows(header(900, 100), "token 47 min left"));
+            assertTrue(shows(header(1050, 100), "token 47 min left"));
             HeaderView crowded = header(900, 200);
             assertFalse(shows(crowded, "token 47 min left"));
             Label name = (Label) crowded.lookup(".strong");
@@ -171,6 +172,21 @@ class HeaderRoomTest {
         return Stream.of("#window-live", "#window-search", "#window-refresh", "#window-panel")
                 .map(id -> header.lookup(id).getLayoutX())
                 .toList();
+    }
+
+    @Test
+    void theTokenGivesWayToAPlanBeforeTheNameIsCutUnlessItEndsSoon() {
+        Toolkit.run(() -> {
+            SampleWindow window = SampleWindow.connected();
+            window.model.selection().set(List.of(MountPath.auth("corp")));
+            Scene scene = window.shown(900, 640);
+            assertTrue(says(drawn(scene), "Reload 1 mount…"));
+            assertEquals("bao.eu.example.com", name(drawn(scene)));
+
+            window.pass(44 * 60);
+
+            assertTrue(shows(drawn(scene), "token 3 min left"));
+        });
     }
 
     @Test
