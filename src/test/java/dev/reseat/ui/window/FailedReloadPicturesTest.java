@@ -155,7 +155,7 @@ class FailedReloadPicturesTest {
                         FailedReloadPicturesTest::failed,
                         w -> w.go(Screen.BOARD),
                         "The last reload of payroll/ failed.",
-                        "Last reload failed for 1 mount"),
+                        "Last reload of 1 mount failed"),
                 picture(
                         "failed-details",
                         FailedReloadPicturesTest::failed,
