@@ -122,6 +122,7 @@ final class Newcomer implements AutoCloseable {
 
     /// Confirms the shown plan as a production connection wants it, and waits for the verdict.
     ReloadRun confirm(String words, String picture) throws Exception {
+        seesBlue(words);
         looksAt(picture + "-plan");
         pressBlue(words);
         type(
@@ -154,6 +155,7 @@ final class Newcomer implements AutoCloseable {
             } else {
                 stage.picture(name + "-" + picture);
             }
+            await("the window is wide again", () -> window.find("#window-panel").isEmpty());
         }
     }
 
