@@ -96,9 +96,7 @@ public final class TourStage extends ModelThread {
         inBothThemes(() -> {
             take(name, 1280, 800);
             run(() -> resize(900, 640));
-            await(
-                    "the window is narrow",
-                    () -> window.getScene().lookup("#window-panel").isVisible());
+            twoFrames();
             press("window-panel");
             take(name, 900, 640);
         });
