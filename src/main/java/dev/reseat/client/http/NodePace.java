@@ -33,7 +33,7 @@ final class NodePace {
     private static final Duration MOMENT = Duration.ofMillis(10);
     private static final double UNLIMITED = Double.POSITIVE_INFINITY;
 
-    /// Least rate that is assumed of a limit. Other clients may have used it up before anything passed.
+    /// Least rate or number of connections that is assumed of a limit. Other clients may have used it up before anything passed.
     private static final int LEAST_ASSUMED = 4;
 
     /// Most halvings for one series of refusals, or for one reading.
@@ -85,7 +85,7 @@ final class NodePace {
     /// A series of refusals without a success in between, and the pace before it.
     private static final class Refusals {
         private final Duration since;
-        private final int lanes;
+        private int lanes;
         private double rate;
         private Duration until;
         private boolean block;
@@ -255,6 +255,11 @@ final class NodePace {
             return Next.GIVE_UP;
         }
         Refusals series = note(now, reading.sentAtRate);
+        if (reading.unavailable) {
+            // The gateway may limit connections, to fewer than are out now.
+            int assumed = Math.max(LEAST_ASSUMED, Integer.highestOneBit(out.size()));
+            series.lanes = Math.min(series.lanes, assumed);
+        }
         if (reading.refused++ == 0) {
             reading.refusedSince = series.since;
         }

@@ -79,6 +79,21 @@ class NodePaceTest {
     }
 
     @Test
+    void a503HalvesTheReadingsThatWereOut() throws Exception {
+        send(4);
+        assertTrue(node.othersSucceed(out.getLast()));
+        assertEquals(NodePace.Next.REPEAT, node.refuse(out.getLast(), NodePace.SECOND));
+        out.forEach(node::leave);
+
+        send(2);
+        Thread waiting = oneMore();
+
+        assertTrue(waiting.isAlive());
+        node.leave(out.getLast());
+        waiting.join();
+    }
+
+    @Test
     void a503ThatTakesLongIsAnOutage() throws Exception {
         send(2);
         time.pause(Duration.ofSeconds(3));
