@@ -30,9 +30,11 @@ public final class RequestPace implements Pacing {
     private final Map<NodeAddress, NodePace> nodes = new ConcurrentHashMap<>();
     private final Set<Object> runs = ConcurrentHashMap.newKeySet();
 
-    /// Results that stand for the rest of a step, because a second attempt could succeed where the first has failed.
+    /// Results that stand until the next step, because a second attempt could succeed where the first has failed. They outlast
+    /// their run by [NodePace#QUIET], for the check that follows it.
     private final Map<ReadRequest, Attempt> standing = new ConcurrentHashMap<>();
 
+    private volatile Duration runEnded = Duration.ZERO;
     private volatile Duration lastRequest;
 
     /// Stays true during a run, also if the nodes' paces recover.
@@ -91,6 +93,9 @@ public final class RequestPace implements Pacing {
                 noteRefusal(question.at());
             }
             return reply;
+        }
+        if (runs.isEmpty() && time.elapsed().minus(runEnded).compareTo(NodePace.QUIET) >= 0) {
+            standing.clear();
         }
         Attempt earlier = kind == Kind.EVIDENCE ? standing.get(question) : null;
         return earlier == null ? read(question, kind, attempt, afterBlock) : earlier.send();
@@ -180,14 +185,14 @@ public final class RequestPace implements Pacing {
     /// Begins a run. Until it ends, readings wait longer, and go on after a second block.
     public Cluster.Hold beginRun() {
         if (runs.isEmpty()) {
+            standing.clear();
             refused = nodes.values().stream().anyMatch(NodePace::limited);
         }
         Object run = new Object();
         runs.add(run);
         return () -> {
-            if (runs.remove(run) && runs.isEmpty()) {
-                standing.clear();
-            }
+            runEnded = time.elapsed();
+            runs.remove(run);
         };
     }
 

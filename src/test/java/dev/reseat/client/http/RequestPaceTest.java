@@ -266,6 +266,19 @@ class RequestPaceTest {
     }
 
     @Test
+    void theCheckRightAfterARunDoesNotRepeatItsRefusedProbe() throws Exception {
+        unavailable("docs/", 1);
+        try (var _ = pace.beginRun()) {
+            succeed();
+            assertInstanceOf(Probe.CannotTell.class, probe());
+        }
+
+        assertInstanceOf(Probe.CannotTell.class, probe());
+        time.pause(NodePace.QUIET);
+        assertEquals(new Probe.Serves(), probe());
+    }
+
+    @Test
     void afterALongWaitAnotherClusterAtALocalAddressGetsNoToken() throws Exception {
         String health = "{\"initialized\":true,\"sealed\":false,\"cluster_id\":\"%s\"}";
         server.play("GET", "/v1/sys/health", 200, health.formatted("ours"));
