@@ -1,7 +1,9 @@
 package dev.reseat.cli;
 
+import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.advice.Unpinning;
 import dev.reseat.reload.advice.WayBack;
 import dev.reseat.session.CheckedRun;
 import dev.reseat.session.ChoiceBuilder;
@@ -44,9 +46,16 @@ final class BackCommand extends Subcommand {
         if (ways.isEmpty()) {
             throw new CommandFailure(
                     CommandFailure.Code.NO_SUCH_STEP,
-                    WayBack.withoutVersion(earlier.series())
-                            .orElse(
-                                    "This run has no way back. It changed no version, its mounts are set back already, or the catalog no longer has the old binary."));
+                    new Unpinning(earlier.now())
+                                    .sentences(
+                                            WayBack.moved(earlier.series()).stream()
+                                                    .map(PlannedMount::path))
+                                    .stream()
+                                    .findFirst()
+                                    .or(() ->
+                                            WayBack.withoutVersion(earlier.series(), earlier.now()))
+                                    .orElse(
+                                            "This run has no way back. It changed no version, its mounts are set back already, or the catalog no longer has the old binary."));
         }
         List<String> versions = ways.stream().map(NextCommands::version).toList();
         if (version == null && ways.size() > 1) {

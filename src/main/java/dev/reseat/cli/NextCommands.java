@@ -58,12 +58,14 @@ record NextCommands(
     /// Limits the mounts of a command that no run has chosen. The next `status` names the others.
     private static final int LISTED = 50;
 
+    /// @param overrides true if the command is refused until the user adds an option, which a blind copy must not have
     private record Next(
             String kind,
             String purpose,
             ShellCommand command,
             boolean recommended,
-            List<ManualStep> before) {
+            List<ManualStep> before,
+            boolean overrides) {
         Next through(OtherNodeAddress detour) {
             detour.apply(command);
             return new Next(
@@ -71,7 +73,8 @@ record NextCommands(
                     purpose,
                     command,
                     recommended,
-                    Stream.concat(detour.act().stream(), before.stream()).toList());
+                    Stream.concat(detour.act().stream(), before.stream()).toList(),
+                    overrides);
         }
     }
 
@@ -182,7 +185,8 @@ record NextCommands(
                             "See how the cluster is now",
                             call.statusCheck(),
                             true,
-                            steps().beforeCheck()));
+                            steps().beforeCheck(),
+                            false));
         }
         detour.ifPresent(way -> all.replaceAll(next -> next.through(way)));
         Output out = call.output();
@@ -204,6 +208,11 @@ record NextCommands(
                     .filter(act -> !next.recommended() && act.kind() == ManualStep.Kind.CHECK_FILES)
                     .forEach(act -> out.say("  First: " + act.text()));
             out.say("  " + next.command().text());
+            if (next.overrides()) {
+                out.say(
+                        "  Once the clients are paused, add: --accept "
+                                + Check.Code.DOWN_ON_STANDBYS);
+            }
             ObjectNode one =
                     listed.addObject()
                             .put("kind", next.kind())
@@ -294,7 +303,17 @@ record NextCommands(
                 despiteReports ? purpose + ", although reports are missing" : purpose,
                 command,
                 steps().recommends(offer),
-                offer.before());
+                offer.before(),
+                needsOverride(offer));
+    }
+
+    /// Returns true if only the user knows that a step has become safe, because no reading shows that clients pause.
+    private boolean needsOverride(NextSteps.Offer offer) {
+        List<ManualStep.Kind> kinds = offer.before().stream().map(ManualStep::kind).toList();
+        return offer.blocked()
+                && kinds.contains(ManualStep.Kind.PAUSE_WRITES)
+                && !kinds.contains(ManualStep.Kind.RESTART_SERVER)
+                && now.snapshot().traits().standbysCanCrash();
     }
 
     /// A retry of the run could name other mounts than the engines whose connections open again.
@@ -373,6 +392,7 @@ record NextCommands(
                             ? "Continue with the rest"
                             : "Remove the cause, then continue with the rest";
             case GO_BACK -> returning(choice);
+            case MOVE -> "Move to " + version(choice);
         };
     }
 

@@ -9,6 +9,7 @@ import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunName;
 import dev.reseat.reload.ScopeText;
+import dev.reseat.reload.Step;
 import dev.reseat.reload.StepText;
 import dev.reseat.session.Scope;
 import java.util.ArrayList;
@@ -33,7 +34,10 @@ final class PlanText {
         if (!plan.mounts().isEmpty()) {
             Scope scope = Scope.of(plan.choice());
             String nodes =
-                    plan.nodes().stream().map(PlannedNode::name).collect(Collectors.joining(", "));
+                    plan.nodes().stream()
+                            .sorted(Comparator.comparingInt(n -> firstReload(plan, n)))
+                            .map(PlannedNode::name)
+                            .collect(Collectors.joining(", "));
             out.say(
                     "Scope: "
                             + (scope == Scope.GLOBAL
@@ -66,6 +70,14 @@ final class PlanText {
             checks(checks, out);
         }
         out.say("");
+    }
+
+    private static int firstReload(ReloadPlan plan, PlannedNode node) {
+        return plan.steps().stream()
+                .filter(step -> step instanceof Step.Reload && step.asked().equals(node.asked()))
+                .mapToInt(Step::number)
+                .findFirst()
+                .orElse(plan.steps().size());
     }
 
     private static <T> void list(

@@ -47,6 +47,11 @@ final class StatusCommand extends Subcommand {
     int run(Invocation call) throws CommandFailure {
         Session session = call.connect(where, false);
         Assessment first = call.read(session);
+        // Right after a failover, a standby that runs can look stopped.
+        boolean missing = !first.unlisted().isEmpty() || !new Health(first).nodesDown().isEmpty();
+        if (missing && session.awaitLead(call.output()::note)) {
+            first = session.read();
+        }
         Assessment now = check ? session.probeAll() : first;
         Health health = new Health(now);
         Output out = call.output();
@@ -101,6 +106,8 @@ final class StatusCommand extends Subcommand {
             case LAST_RELOAD_FAILED -> mountCount("Last reload failed", now.failed());
             case CANNOT_SAVE -> mountCount("Can’t save", now.unsaved());
             case NOT_IN_CATALOG -> "The catalog lacks a version that mounts are set to.";
+            case FILE_REPLACED ->
+                    "Another version has taken the file of one that mounts are set to.";
             case NODE_DOWN -> "A node is sealed or stopped.";
             case UNREAD ->
                     "Not everything could be checked."

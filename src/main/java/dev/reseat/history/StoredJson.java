@@ -227,6 +227,14 @@ final class StoredJson {
             change.of(whole, "connections", MAPPER.createArrayNode());
             change.of(whole, "reporting", MAPPER.valueToTree(Reporting.NONE));
             change.of(whole, "processes", MAPPER.createArrayNode());
+            for (JsonNode mounts :
+                    List.of(plan.path("mounts"), plan.path(CHOICE).path("earlier"))) {
+                for (JsonNode mount : mounts) {
+                    if (mount instanceof ObjectNode planned) {
+                        change.of(planned, "rival", MAPPER.nullNode());
+                    }
+                }
+            }
         }
         JsonNode target = plan.path(CHOICE).path("target");
         if (target instanceof ObjectNode move && move.has("connections")) {

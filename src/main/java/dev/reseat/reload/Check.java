@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /// A result that the user should read before a reload.
 ///
 /// @param text a sentence for the user
-/// @param fails true for [Code#FAILS_ON_NODE] and [Code#NEIGHBOR_CANNOT_START]. Older journals have only this field for the first.
+/// @param fails true for the [#OVERRIDES]. Older journals have only this field for [Code#FAILS_ON_NODE].
 /// @param rehearsal the run that found it; null if it was found in another way
 /// @param command shell commands that help; empty if there are none
 /// @param nodes names of the nodes that it is about; empty if it names none
@@ -18,6 +18,14 @@ public record Check(
         String command,
         Code code,
         List<String> nodes) {
+    /// The codes of harm that is known beforehand. A plan with one of them is sent only if the user overrides it.
+    public static final List<Code> OVERRIDES =
+            List.of(
+                    Code.FAILS_ON_NODE,
+                    Code.NEIGHBOR_CANNOT_START,
+                    Code.FILE_REPLACED,
+                    Code.DOWN_ON_STANDBYS);
+
     public enum Level {
         PASS,
         /// True for every such reload on this server. The plan lists it, but the user doesn't have to confirm it.
@@ -109,6 +117,12 @@ public record Check(
         SETTING_SPREADS,
         /// A reload of one node reloads the standbys too.
         RELOAD_SPREADS,
+        /// Standbys go before the active node, because a mount is down on them too.
+        STANDBYS_FIRST,
+        /// A mount becomes writable while it is down on standbys. The plan is sent only if the user overrides this.
+        DOWN_ON_STANDBYS,
+        /// The same may happen, and no order of reloads is known to prevent it.
+        WRITES_MAY_CRASH,
 
         // Trials of a new version
         STARTS_ON_NODES,
@@ -131,6 +145,10 @@ public record Check(
         NOT_IN_CATALOG,
         /// Two catalog entries use one file with different checksums.
         SHARED_FILE,
+        /// A higher version has taken the file of a mount that works. The plan is sent only if the user overrides this.
+        FILE_REPLACED,
+        /// A new build has the file name of the one that runs, so a node may still have the old one there.
+        NEEDS_NEW_FILE,
         FAILURE_STAYS_DOWN,
         STOPS_AT_FIRST_FAILURE,
         /// A disable or move of a mount hasn't finished, so it stays down whatever the reload does.
@@ -228,14 +246,7 @@ public record Check(
 
     /// Creates a check about nodes.
     public Check(Level level, Code code, List<String> nodes, String text, String command) {
-        this(
-                level,
-                text,
-                code == Code.FAILS_ON_NODE || code == Code.NEIGHBOR_CANNOT_START,
-                null,
-                command,
-                code,
-                nodes);
+        this(level, text, OVERRIDES.contains(code), null, command, code, nodes);
     }
 
     /// Returns a copy that names the rehearsal which found it.

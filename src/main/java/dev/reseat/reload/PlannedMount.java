@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param pinned the version that a pin decided when the plan was made; empty if none did
 /// @param overridesPin true if its own version wins over a pin (Vault Enterprise)
 /// @param testRead a read that shows whether it works; null if the user named none
+/// @param rival the higher version that was registered with the file of the build that it starts; null if there was none
 public record PlannedMount(
         MountPath path,
         String plugin,
@@ -27,7 +28,33 @@ public record PlannedMount(
         String accessor,
         String pinned,
         boolean overridesPin,
-        @Nullable TestRead testRead) {
+        @Nullable TestRead testRead,
+        @Nullable PluginBuild rival) {
+
+    /// Creates a mount whose build has its file for itself.
+    public PlannedMount(
+            MountPath path,
+            String plugin,
+            @Nullable PluginBuild before,
+            String configuredVersion,
+            ExpectedBuild expectation,
+            String accessor,
+            String pinned,
+            boolean overridesPin,
+            @Nullable TestRead testRead) {
+        this(
+                path,
+                plugin,
+                before,
+                configuredVersion,
+                expectation,
+                accessor,
+                pinned,
+                overridesPin,
+                testRead,
+                null);
+    }
+
     /// Returns true if a pin that decides for one of the two mounts also decides for the other.
     public boolean sharesPin(PlannedMount other) {
         return path.type() == other.path.type() && plugin.equals(other.plugin);

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// Running it never changes it.
 ///
 /// @param mounts the rows of the run's cells
-/// @param nodes the columns of the run's cells; if they are reloaded one after the other, in that order
+/// @param nodes the columns of the run's cells; if they take turns, in their usual order
 /// @param steps the requests, in order
 /// @param leftOut selected mounts that are not reloaded
 /// @param interrupted mounts outside the plan that may share a process with a planned one, and then restart with it

@@ -15,6 +15,7 @@ public final class RunName {
     public static String of(ReloadPlan plan) {
         return switch (plan.choice().target()) {
             case ReloadTarget.OfPlugin p when plan.mounts().isEmpty() -> "plugin " + p.name();
+            case ReloadTarget.OfMounts _ when plan.mounts().isEmpty() -> "no mounts";
             case ReloadTarget.OfPlugin _, ReloadTarget.OfMounts _ ->
                     plugins(plan)
                             + ": "

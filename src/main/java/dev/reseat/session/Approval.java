@@ -25,10 +25,7 @@ public record Approval(
         String ticket) {
     /// The codes that [#risks(ReloadPlan)] can have.
     public static final List<Check.Code> RISKS =
-            List.of(
-                    Check.Code.FAILS_ON_NODE,
-                    Check.Code.UNSEEN_NODES,
-                    Check.Code.NEIGHBOR_CANNOT_START);
+            Stream.concat(Check.OVERRIDES.stream(), Stream.of(Check.Code.UNSEEN_NODES)).toList();
 
     public Approval {
         accepted = Set.copyOf(accepted);

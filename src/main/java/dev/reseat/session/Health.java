@@ -2,12 +2,18 @@ package dev.reseat.session;
 
 import dev.reseat.reload.advice.RunFailures;
 import dev.reseat.reload.plan.ExpectedNodes;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Balancing;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.Node;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Sums up whether a cluster needs attention, and what couldn't be read. Pure.
@@ -23,6 +29,8 @@ public record Health(Assessment now) {
         CANNOT_SAVE,
         /// The catalog lacks the version that a mount starts next.
         NOT_IN_CATALOG,
+        /// A higher version has taken the file of the one that a mount starts next.
+        FILE_REPLACED,
         /// A node is sealed, or neither Reseat nor the active node hears from it.
         NODE_DOWN,
         /// Mounts may be down or due without Reseat seeing it.
@@ -77,6 +85,9 @@ public record Health(Assessment now) {
             case NOT_IN_CATALOG ->
                     now.mounts().stream()
                             .anyMatch(a -> a.state() instanceof MountState.NoCatalogRow);
+            case FILE_REPLACED ->
+                    now.mounts().stream()
+                            .anyMatch(a -> a.state() instanceof MountState.FileReplaced);
             case NODE_DOWN -> !nodesDown().isEmpty();
             case UNREAD -> unknown().stream().anyMatch(gap -> !gap.expected());
         };
@@ -89,16 +100,23 @@ public record Health(Assessment now) {
 
     /// Warns of writes if a mount is down on a standby that they can crash.
     public Optional<String> writeWarning() {
-        if (!now.snapshot().traits().hazards().failureRestartsNode()) {
-            return Optional.empty();
-        }
-        Balancing balancing = Balancing.of(now.snapshot());
+        ClusterSnapshot snapshot = now.snapshot();
+        Set<NodeAddress> endangered =
+                snapshot.external().rows().stream()
+                        .filter(row ->
+                                !row.down().isEmpty()
+                                        && snapshot.traits()
+                                                .writeCrashesStandby(
+                                                        Probe.Down.noBackend(row.down())))
+                        .map(ExternalMounts.Row::node)
+                        .collect(Collectors.toSet());
+        Balancing balancing = Balancing.of(snapshot);
         return RunFailures.writeWarning(
-                now.snapshot().nodes().known().orElse(List.of()).stream()
-                        .filter(node -> !node.active() || balancing.hides(node))
-                        .map(node -> node.named(balancing.answering(node)))
-                        .filter(node -> !now.at(node).down().isEmpty())
-                        .map(Node::name)
+                snapshot.nodes().known().orElse(List.of()).stream()
+                        .filter(node ->
+                                (!node.active() || balancing.hides(node))
+                                        && endangered.contains(node.asked()))
+                        .map(balancing::answering)
                         .toList());
     }
 

@@ -9,16 +9,21 @@ import dev.reseat.vault.snapshot.Node;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether a list of nodes may be taken as whole. For some seconds after a failover, the new active node lists only some of
-/// its standbys, and the others look stopped. So a list that raft doesn't confirm counts only once that node has led for a while.
+/// its standbys, and the others look stopped. So a list that raft doesn't confirm counts only once that node has served for a while.
 /// Thread-safe.
 final class NodeListTrust {
 
     /// Three heartbeats. OpenBao 2.7.2 has taken up to 4.4 s.
     static final Duration SETTLED = Duration.ofSeconds(15);
+
+    /// A node stamps its lead before it starts its plugins, and standbys can report only afterwards. So the stamp shows that it has
+    /// served for long enough only once it is this old.
+    static final Duration LONG_LEAD = Duration.ofMinutes(2);
 
     private final Cluster cluster;
     private final InstantSource clock;
@@ -36,17 +41,17 @@ final class NodeListTrust {
         this.clock = clock;
     }
 
-    /// Finds the active node, if nodes can take turns here and its list may lack one.
+    /// Finds the active node, if a node seems stopped, or if nodes can take turns here and raft doesn't confirm their list.
     private static Optional<Node> unconfirmed(ClusterSnapshot now) {
-        if (!now.traits().offersNodeByNode() || !(now.nodes() instanceof Part.Known<?>)) {
+        if (!(now.nodes() instanceof Part.Known<List<Node>>(var nodes, _))) {
             return Optional.empty();
         }
         // Reseat's list also has the nodes that it remembers, and one without a route looks
         // stopped.
         boolean seemsStopped =
-                now.nodes().known().orElseThrow().stream()
-                        .anyMatch(n -> n.absent() && !n.seal().closed());
-        if (now.raft().known().isPresent() && now.unlisted().isEmpty() && !seemsStopped) {
+                !now.unlisted().isEmpty()
+                        || nodes.stream().anyMatch(n -> n.absent() && !n.seal().closed());
+        if (!seemsStopped && (now.raft().known().isPresent() || !now.traits().offersNodeByNode())) {
             return Optional.empty();
         }
         return now.active().filter(n -> n.failure().isEmpty() && n.way() == Node.Way.OWN);
@@ -62,11 +67,14 @@ final class NodeListTrust {
         Part<ServerTime> answer = cluster.readLead(active.asked());
         Optional<ServerTime> told = answer.known();
         Instant stamp = told.map(ServerTime::stamp).orElse(null);
-        // A node that doesn't tell may have taken over just now.
-        Instant from =
+        Instant from = clock.instant().plus(SETTLED);
+        Instant longLead =
                 clock.instant()
                         .minus(told.map(ServerTime::age).orElse(Duration.ZERO))
-                        .plus(SETTLED);
+                        .plus(LONG_LEAD);
+        if (longLead.isBefore(from)) {
+            from = longLead;
+        }
         if (answer instanceof Part.Unreadable<ServerTime>(VaultFailure.NotOffered _)) {
             from = Instant.MIN;
         }

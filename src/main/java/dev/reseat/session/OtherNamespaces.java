@@ -6,6 +6,7 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.MountState;
+import dev.reseat.vault.snapshot.NextStart;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.SortedMap;
@@ -65,6 +66,11 @@ public final class OtherNamespaces {
             case MountState.LastReloadFailed _ when row.down().isEmpty() ->
                     add(row.mount(), Health.Concern.LAST_RELOAD_FAILED);
             case MountState.NoCatalogRow _ -> add(row.mount(), Health.Concern.NOT_IN_CATALOG);
+            case MountState.InOrder _
+                    when now.replaced()
+                            .by(NextStart.of(row.asMount(), snapshot.catalog()))
+                            .isPresent() ->
+                    add(row.mount(), Health.Concern.FILE_REPLACED);
             default -> {}
         }
     }

@@ -39,6 +39,7 @@ final class StandingFailures {
     private final Runs runs;
     private final InstantSource clock;
     private final Instant opened;
+    private final RestartedRows restarted;
 
     /// A change that was seen once holds, whatever the cluster shows later.
     private final Map<FailedReload, Change> changes = new HashMap<>();
@@ -60,6 +61,7 @@ final class StandingFailures {
         this.runs = runs;
         this.clock = clock;
         this.opened = opened;
+        this.restarted = new RestartedRows(connection, runs);
     }
 
     /// Returns the result of the last update.
@@ -118,7 +120,8 @@ final class StandingFailures {
                         unanswered,
                         doubts,
                         memory.unreadSince(clock.instant().minus(FailedReload.RECENT)),
-                        memory.unreadSince(Instant.MIN));
+                        memory.unreadSince(Instant.MIN),
+                        restarted.of(snapshot));
     }
 
     private Change change(FailedReload failure) {

@@ -3,6 +3,8 @@ package dev.reseat.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.traits.Product;
@@ -67,6 +69,20 @@ class ExternalMountsTest {
                                 + r.running().version())
                 .sorted()
                 .toList();
+    }
+
+    @Test
+    void aStandbyThatHasAnAccessorAtAnotherPathHasMissedItsMove() {
+        String table =
+                "{\"data\": {\"%s\": {\"type\": \"docs\", \"accessor\": \"docs_1\", \"running_plugin_version\": \"v1\", \"running_sha256\": \"ab\"}}}";
+        active.put(" sys/mounts", NamespaceServer.answer(200, table.formatted("sales/")));
+        standby.put(" sys/mounts", NamespaceServer.answer(200, table.formatted("crm/")));
+        ExternalMounts found = active.cluster().readExternalMounts();
+        assertEquals(
+                List.of("one sales/ v1", "one team1/own/ v1", "two team1/own/ v1"), rows(found));
+        assertEquals(
+                List.of("two"),
+                found.missedMoves().of(new MountLocation(Namespace.ROOT, new MountPath("sales/"))));
     }
 
     @Test

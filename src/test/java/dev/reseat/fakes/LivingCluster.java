@@ -47,6 +47,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Three nodes with mounts `docs-0/`, `docs-1/`, ... that keep their state: versions are set and started, the lead moves, and
@@ -67,7 +68,9 @@ public final class LivingCluster extends PartialCluster {
         MISSING,
         GIVES_NO_SIGN,
         /// It starts and responds. Only the answer to a reload tells the failure.
-        FAILS_TO_INITIALIZE
+        FAILS_TO_INITIALIZE,
+        /// It writes at the first start for a mount, which only the active node can.
+        MIGRATES
     }
 
     private final ServerTraits traits;
@@ -104,6 +107,8 @@ public final class LivingCluster extends PartialCluster {
     private final Set<String> crashedOn = new HashSet<>();
     private final Map<String, DatabaseConnection> connections = new TreeMap<>();
     private String pin = "";
+    private boolean sharesFile;
+    private final List<String> exposed = new ArrayList<>();
 
     public LivingCluster(ServerTraits traits, int mounts, FakeClock clock) {
         this.traits = traits;
@@ -222,6 +227,22 @@ public final class LivingCluster extends PartialCluster {
         return broken;
     }
 
+    /// Registers both builds with one file, which holds the new one.
+    public synchronized void overwriteOldProgram() {
+        sharesFile = true;
+        withoutOld.addAll(List.of("bao-0", "bao-1", "bao-2"));
+    }
+
+    /// Brings the old program back, and leaves the catalog and the mounts as they are.
+    public synchronized void restoreOldProgram() {
+        withoutOld.clear();
+    }
+
+    /// Lists the places at which a mount was still down on a standby when it could save again, as `bao-1 docs-0/`.
+    public synchronized List<String> exposedToWrites() {
+        return List.copyOf(exposed);
+    }
+
     /// Makes the next node active at a step-down. Otherwise the active one stays.
     public synchronized void handOver() {
         handsOver = true;
@@ -278,7 +299,9 @@ public final class LivingCluster extends PartialCluster {
     }
 
     private boolean works(String node, String mount) {
-        return !dead.contains(node + mount) && program(node, runs(node, mount)) == Program.WORKS;
+        return !dead.contains(node + mount)
+                && List.of(Program.WORKS, Program.MIGRATES)
+                        .contains(program(node, runs(node, mount)));
     }
 
     private String setTo(String node, String mount) {
@@ -390,6 +413,19 @@ public final class LivingCluster extends PartialCluster {
         ClusterSnapshot read =
                 Example.snapshot(traits, mounts, List.copyOf(catalog))
                         .withNodes(Example.known(nodes()));
+        if (sharesFile) {
+            read =
+                    read.withCatalog(
+                            read.catalog()
+                                    .map(c ->
+                                            c.with(
+                                                    catalog.stream()
+                                                            .collect(
+                                                                    Collectors.toMap(
+                                                                            row -> row,
+                                                                            _ -> "docs")),
+                                                    Set.of())));
+        }
         if (datesNodes) {
             read =
                     new ClusterSnapshot(
@@ -535,11 +571,16 @@ public final class LivingCluster extends PartialCluster {
     }
 
     private void revive(String node, String mount, boolean reload) {
-        if (dead.remove(node + mount)
-                && reload
-                && node.equals(active)
-                && traits.hazards().revivedCannotSave()) {
+        if (!dead.remove(node + mount) || !reload || !node.equals(active)) {
+            return;
+        }
+        if (traits.hazards().revivedCannotSave()) {
             unsaved.add(node + mount);
+        } else {
+            nodes().stream()
+                    .map(Node::name)
+                    .filter(n -> dead.contains(n + mount) && !troubles.containsKey(n))
+                    .forEach(n -> exposed.add(n + " " + mount));
         }
     }
 
@@ -591,6 +632,10 @@ public final class LivingCluster extends PartialCluster {
             }
             for (Node n : nodes()) {
                 boolean asked = n.asked().equals(node);
+                if (asked && !n.active() && mustMigrate(n.name(), mount)) {
+                    dead.add(n.name() + mount);
+                    return REDIRECT;
+                }
                 if ((asked || global) && !start(n.name(), mount, true)) {
                     errors.put(n.name(), "the plugin of " + mount + " doesn't start");
                     failed.put(n.name(), setTo(n.name(), mount));
@@ -619,6 +664,11 @@ public final class LivingCluster extends PartialCluster {
             crashedOn.add(node);
             stop(node);
         }
+    }
+
+    private boolean mustMigrate(String node, String mount) {
+        PluginBuild next = Example.build(setTo(node, mount));
+        return program(node, next) == Program.MIGRATES && !runs(active, mount).equals(next);
     }
 
     @Override
@@ -657,7 +707,7 @@ public final class LivingCluster extends PartialCluster {
                 yield new Probe.Down(0, "no answer within 10 s");
             }
             case GIVES_NO_SIGN -> RecordedCalls.CANNOT_TELL;
-            case WORKS, MISSING, FAILS_TO_INITIALIZE ->
+            case WORKS, MISSING, FAILS_TO_INITIALIZE, MIGRATES ->
                     unsaved.contains(node + mount) ? new Probe.CannotSave() : RecordedCalls.SERVES;
         };
     }

@@ -7,6 +7,7 @@ import dev.reseat.cli.CommandUser;
 import dev.reseat.cli.PrintedSteps;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
+import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadChoice;
@@ -198,16 +199,27 @@ class AdviceLawsTest {
         }
 
         private boolean send(String kind, ReloadPlan plan) throws Exception {
-            require(
-                    Law.SENDABLE,
-                    plan.sendable() && !plan.fails(),
-                    "its plan stops: " + plan.checks());
-            if (!plan.sendable() || plan.fails()) {
+            boolean stops =
+                    !plan.sendable()
+                            || plan.checks().stream()
+                                    .anyMatch(c ->
+                                            c.fails()
+                                                    && !(day.paused
+                                                            && c.code()
+                                                                    == Check.Code
+                                                                            .DOWN_ON_STANDBYS));
+            require(Law.SENDABLE, !stops, "its plan stops: " + plan.checks());
+            if (stops) {
                 return false;
             }
             List<String> failed = day.cluster.failedReloads();
             Set<String> working = day.cluster.working();
+            List<String> exposed = day.cluster.exposedToWrites();
             shown = day.send(plan);
+            require(
+                    Law.NO_SPREAD,
+                    day.paused || day.cluster.exposedToWrites().equals(exposed),
+                    "a write would crash " + day.cluster.exposedToWrites());
             window = day.session();
             require(
                     Law.SENDABLE,

@@ -296,7 +296,7 @@ class AdviceWithoutRunTest {
         List<String> steps = byHand();
 
         assertEquals("Start and unseal bao-2.", steps.getFirst());
-        assertTrue(steps.get(1).startsWith("bao-1 lacks a change of version."), steps::toString);
+        assertTrue(steps.get(1).startsWith("bao-1 lacks a change."), steps::toString);
     }
 
     /// Fails on the last node, whose answer may be lost.

@@ -72,14 +72,14 @@ class AfterFailoverTest {
     }
 
     @Test
-    void itWaitsUntilTheNodeHasLedForFifteenSecondsAndThenTakesAllNodes() {
+    void itWaitsUntilTheNodeHasServedForFifteenSecondsAndThenTakesAllNodes() {
         assertEquals(Optional.empty(), session.awaitNodes(said::add));
-        assertEquals(Duration.ofSeconds(14), clock.elapsed());
+        assertEquals(Duration.ofSeconds(15), clock.elapsed());
         assertTrue(said.getFirst().contains("bao-0 has just become active"), said::toString);
         ReloadPlan plan = session.plan(usual());
         assertEquals(3, plan.nodes().size());
         assertTrue(plan.sendable() && plan.walksAllNodes(), plan.checks()::toString);
-        assertEquals(Duration.ofSeconds(14), clock.elapsed());
+        assertEquals(Duration.ofSeconds(15), clock.elapsed());
     }
 
     @Test
@@ -90,6 +90,15 @@ class AfterFailoverTest {
                         Approval.of(draft).unreviewed(), SecretValues.NONE, _ -> {}, () -> true);
         assertTrue(assertInstanceOf(Refusal.class, result).why().contains("lists more nodes"));
         assertEquals(List.of(), cluster.requests());
+    }
+
+    /// The node stamps its lead before it starts its plugins.
+    @Test
+    void aSlowTakeoverDoesNotUseUpTheWait() {
+        leadsSince(Example.START.minusSeconds(50));
+        assertEquals(Optional.empty(), session.awaitNodes(said::add));
+        assertEquals(Duration.ofSeconds(15), clock.elapsed());
+        assertEquals(3, session.plan(usual()).nodes().size());
     }
 
     @Test
@@ -123,7 +132,7 @@ class AfterFailoverTest {
 
     @Test
     void anOldLeadOrAServerWithoutHighAvailabilityCostsNoWait() {
-        leadsSince(Example.START.minusSeconds(15));
+        leadsSince(Example.START.minusSeconds(120));
         assertFalse(session.awaitLead(said::add));
         cluster.leads(
                 () -> new Part.Unreadable<>(new VaultFailure.NotOffered(Example.tried(), "")));

@@ -76,6 +76,10 @@ final class SeededDay {
     final List<ReloadRun> runs = new ArrayList<>();
     final List<String> story = new ArrayList<>();
     final Random random;
+
+    /// True once the administrator has paused the clients that write.
+    boolean paused;
+
     private boolean mended;
     private final String standby;
     private final Program program;
@@ -284,6 +288,11 @@ final class SeededDay {
                     cluster.clientsWrite(true);
                 }
                 return !named.isEmpty();
+            }
+            case PAUSE_WRITES -> {
+                boolean news = !paused;
+                paused = true;
+                return news;
             }
             case REACH_NODES -> {
                 return cluster.elect();

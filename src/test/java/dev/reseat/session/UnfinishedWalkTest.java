@@ -139,7 +139,7 @@ class UnfinishedWalkTest {
                 List.of(
                         new ManualStep(
                                 ManualStep.Kind.RESTART_SERVER,
-                                "bao-1 lacks a change of version. If that stays so, restart and unseal it first, while all other nodes run.",
+                                "bao-1 lacks a change. If that stays so, restart and unseal it first, while all other nodes run.",
                                 List.of(),
                                 Optional.empty(),
                                 "")),

@@ -179,6 +179,12 @@ public final class NodesReader {
         return identifier.balances(at) ? Math.max(3, known().size()) : 1;
     }
 
+    /// Returns true if the last reading has found one node at an address, which answers there for itself.
+    public boolean hasOwnAddress(NodeAddress at) {
+        List<Node> there = known().stream().filter(n -> n.asked().equals(at)).toList();
+        return there.size() == 1 && there.getFirst().way() == Node.Way.OWN;
+    }
+
     boolean isBalancer(NodeAddress at) {
         return identifier.takesTurns(at);
     }

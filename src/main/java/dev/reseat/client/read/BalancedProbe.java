@@ -15,12 +15,12 @@ public record BalancedProbe(HttpConnection connection, NodesReader nodes, Revive
     /// Probes for a snapshot. After a gateway's limit it asks again, unless another node could answer then and hide a failure.
     Probe probeForSnapshot(NodeAddress at, MountLocation mount) {
         return nodes.takingTurnsAt(at) == 1
-                ? revived.repeating().probe(at, mount)
+                ? revived.repeating().probe(at, mount, nodes.hasOwnAddress(at))
                 : probe(at, mount);
     }
 
     public Probe probe(NodeAddress at, MountLocation mount) {
-        Probe first = revived.probe(at, mount);
+        Probe first = revived.probe(at, mount, nodes.hasOwnAddress(at));
         int behind = nodes.takingTurnsAt(at);
         if (behind == 1
                 || !(first instanceof Probe.Serves)

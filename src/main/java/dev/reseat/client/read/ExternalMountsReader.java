@@ -11,6 +11,7 @@ import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.ExternalMounts.Host;
 import dev.reseat.vault.snapshot.ExternalMounts.Row;
+import dev.reseat.vault.snapshot.MissedMoves;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.traits.ServerTraits;
@@ -19,6 +20,7 @@ import dev.reseat.wave.Lanes;
 import dev.reseat.wave.Wave;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,6 +45,9 @@ public final class ExternalMountsReader {
 
     /// The first reason why a list of a node is missing, by its address.
     private final Map<NodeAddress, String> unlisted = new ConcurrentHashMap<>();
+
+    /// The accessor of each row for which the server reports one.
+    private final Map<Row, String> accessors = new ConcurrentHashMap<>();
 
     private record Place(Node node, Namespace namespace) {}
 
@@ -88,13 +93,44 @@ public final class ExternalMountsReader {
             rows.putAll(own.get());
         }
         rows.putAll(rows(found.stream().filter(n -> !n.equals(here)).toList(), asked, tables));
+        List<Row> all =
+                rows.values().stream()
+                        .flatMap(List::stream)
+                        .collect(Collectors.toCollection(ArrayList::new));
+        MissedMoves moves = takeMissedMoves(all, asked);
         return new ExternalMounts(
-                withStandbys(rows.values().stream().flatMap(List::stream).toList(), nodes),
+                withStandbys(all, nodes),
                 List.copyOf(gaps),
                 nodeByGap,
                 0,
                 forbidden,
-                hosts(asked, nodes));
+                hosts(asked, nodes),
+                moves);
+    }
+
+    /// Removes the rows of standbys whose accessor the active node has at another path.
+    private MissedMoves takeMissedMoves(List<Row> rows, List<Node> asked) {
+        Map<NodeAddress, Node> nodes = new HashMap<>();
+        asked.forEach(node ->
+                nodes.merge(node.asked(), node, (one, other) -> one.active() ? one : other));
+        Map<String, MountLocation> present = new HashMap<>();
+        accessors.forEach((row, accessor) -> {
+            Node node = nodes.get(row.node());
+            if (node != null && node.active()) {
+                present.put(accessor, row.mount());
+            }
+        });
+        Map<MountLocation, List<MissedMoves.Behind>> moves = new HashMap<>();
+        rows.removeIf(row -> {
+            MountLocation now = present.getOrDefault(accessors.getOrDefault(row, ""), row.mount());
+            Node standby = nodes.get(row.node());
+            if (now.equals(row.mount()) || standby == null || standby.active()) {
+                return false;
+            }
+            return moves.computeIfAbsent(now, _ -> new ArrayList<>())
+                    .add(new MissedMoves.Behind(standby.name(), row.mount().path()));
+        });
+        return new MissedMoves(moves);
     }
 
     /// Reads the lists of some namespaces at each node.
@@ -205,16 +241,21 @@ public final class ExternalMountsReader {
                 .map(m -> row(place, m));
     }
 
-    private static Row row(Place place, Mount mount) {
-        return new Row(
-                place.node().asked(),
-                new MountLocation(place.namespace(), mount.path()),
-                mount.plugin(),
-                Objects.requireNonNull(mount.running()),
-                "",
-                false,
-                "",
-                mount.configuredVersion());
+    private Row row(Place place, Mount mount) {
+        Row row =
+                new Row(
+                        place.node().asked(),
+                        new MountLocation(place.namespace(), mount.path()),
+                        mount.plugin(),
+                        Objects.requireNonNull(mount.running()),
+                        "",
+                        false,
+                        "",
+                        mount.configuredVersion());
+        if (!mount.accessor().isEmpty()) {
+            accessors.put(row, mount.accessor());
+        }
+        return row;
     }
 
     private void missed(Place place, VaultFailure why) {

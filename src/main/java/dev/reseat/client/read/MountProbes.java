@@ -102,7 +102,8 @@ final class MountProbes {
                 listed.nodeByGap(),
                 unprobed,
                 listed.forbidden(),
-                listed.hosts());
+                listed.hosts(),
+                listed.missedMoves());
     }
 
     private Row newest(Row row) {

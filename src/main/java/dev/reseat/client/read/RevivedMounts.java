@@ -1,6 +1,7 @@
 package dev.reseat.client.read;
 
 import dev.reseat.client.http.ReadClient;
+import dev.reseat.client.http.RequestFailedException;
 import dev.reseat.client.http.ServerClock;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.MountReading;
@@ -56,7 +57,9 @@ public record RevivedMounts(
     }
 
     /// Probes a mount. Corrects the result for a mount that was revived since its node became active.
-    public Probe probe(NodeAddress node, MountLocation mount) {
+    ///
+    /// @param ownAddress true if no other node can answer at this address
+    public Probe probe(NodeAddress node, MountLocation mount, boolean ownAddress) {
         NodeMountReader at = new NodeMountReader(client, mount.namespace());
         Probe probe = at.probe(node, mount.path());
         if (!traits.get().hazards().revivedCannotSave()) {
@@ -75,8 +78,11 @@ public record RevivedMounts(
                     accessor.isEmpty()
                             || before.accessor().isEmpty()
                             || accessor.equals(before.accessor());
-            // Only a later activation clears the mark. An unknown one doesn't.
-            if (same && since.filter(s -> isLaterTerm(s, before, node)).isEmpty()) {
+            // Only the end of that lead clears the mark. No answer doesn't.
+            boolean ended =
+                    since.filter(s -> isLaterTerm(s, before, node)).isPresent()
+                            || (ownAddress && isStandby(node));
+            if (same && !ended) {
                 return new Probe.CannotSave();
             }
             seen.remove(place);
@@ -95,6 +101,15 @@ public record RevivedMounts(
                         .isPresent();
             }
         };
+    }
+
+    /// A node that steps down starts its mounts anew.
+    private boolean isStandby(NodeAddress node) {
+        try {
+            return ServerClock.isStandby(client.health(node));
+        } catch (RequestFailedException _) {
+            return false;
+        }
     }
 
     private static String accessor(NodeMountReader at, Place place) {

@@ -47,7 +47,9 @@ public record NextStep(
         /// Reloads what the run didn't get to. Begins with the mounts that haven't succeeded.
         CONTINUE,
         /// Reloads what responds, but doesn't run what it is set to.
-        DUE
+        DUE,
+        /// Sets the version that has taken the file of the present one, and reloads.
+        MOVE
     }
 
     public NextStep {
@@ -128,6 +130,11 @@ public record NextStep(
         return usual(Kind.GO_BACK, mounts, to, now);
     }
 
+    /// Creates a move in the usual scope.
+    public static NextStep move(List<MountPath> mounts, String version, ClusterSnapshot now) {
+        return usual(Kind.MOVE, mounts, new WayBack.To(version, Pinning.KEEP), now);
+    }
+
     /// Creates a reload of mounts as they are set, in the usual scope.
     public static NextStep everywhere(Kind kind, List<MountPath> mounts, ClusterSnapshot now) {
         return usual(kind, mounts, new WayBack.To(null, Pinning.KEEP), now);
@@ -137,7 +144,14 @@ public record NextStep(
             Kind kind, List<MountPath> mounts, WayBack.To to, ClusterSnapshot now) {
         ReloadScope scope = now.traits().offersGlobal() ? ReloadScope.GLOBAL : ReloadScope.LOCAL;
         NextStep step =
-                new NextStep(kind, mounts, scope, List.of(), to.version(), false, to.pinning());
+                new NextStep(
+                        kind,
+                        mounts,
+                        scope,
+                        List.of(),
+                        to.version(),
+                        kind == Kind.MOVE,
+                        to.pinning());
         RunningNodes running = new RunningNodes(now);
         return running.takeTurns() ? step.walking(running) : step;
     }

@@ -73,7 +73,7 @@ public record RunFailures(ReloadRun run, Damage damage) {
                                         && run.cells().at(p).probeBefore() instanceof Probe.Down));
     }
 
-    /// Warns that a write to a mount which is down on a standby can crash that node (OpenBao 2.7).
+    /// Warns that a write to a mount which is down on a standby can crash that node.
     public Optional<String> writeWarning() {
         return writeWarning(endangered());
     }
@@ -104,7 +104,8 @@ public record RunFailures(ReloadRun run, Damage damage) {
     }
 
     private List<String> endangered() {
-        if (!run.plan().traits().hazards().failureRestartsNode() || hangs()) {
+        boolean noBackend = damage.places().stream().anyMatch(p -> Probe.Down.noBackend(p.words()));
+        if (!run.plan().traits().writeCrashesStandby(noBackend) || hangs()) {
             return List.of();
         }
         String newActive = run.takenOver().map(ReloadEvent.TakenOver::node).orElse("");

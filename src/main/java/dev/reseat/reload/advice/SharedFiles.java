@@ -144,15 +144,12 @@ public record SharedFiles(Catalog catalog) {
 
     /// Finds another build with the file of an entry: a higher version, or the given one.
     private Optional<Plugin> overwriter(Plugin old, String version) {
-        Optional<Plugin> given = catalog.row(old.type(), old.name(), version);
-        return catalog.file(old).stream()
-                .flatMap(file -> catalog.rivals(file, old.build().sha256()).stream())
-                .filter(p ->
-                        given.equals(Optional.of(p))
-                                || (p.type() == old.type()
-                                        && p.name().equals(old.name())
-                                        && higher(p.build().version(), old.build().version())))
-                .findFirst();
+        List<Plugin> rivals =
+                catalog.file(old)
+                        .map(file -> catalog.rivals(file, old.build().sha256()))
+                        .orElse(List.of());
+        return Optional.ofNullable(catalog.overwritten().get(old))
+                .or(() -> catalog.row(old.type(), old.name(), version).filter(rivals::contains));
     }
 
     /// The entry of a container has no file, so its launch settings count instead.

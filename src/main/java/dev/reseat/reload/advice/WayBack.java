@@ -80,10 +80,14 @@ public final class WayBack {
     }
 
     /// Says why mounts that ran a plugin without a version have no way back, and what helps. Empty if there are none.
-    public static Optional<String> withoutVersion(RunSeries series) {
+    public static Optional<String> withoutVersion(RunSeries series, Assessment now) {
         List<String> plugins =
                 moved(series).stream()
                         .filter(m -> m.ran().filter(build -> build.version().isEmpty()).isPresent())
+                        .filter(m ->
+                                now.mount(m.path())
+                                        .filter(a -> new Unpinning(now).leadsBack(a.mount()))
+                                        .isEmpty())
                         .map(PlannedMount::plugin)
                         .distinct()
                         .toList();

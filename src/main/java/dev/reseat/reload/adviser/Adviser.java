@@ -26,6 +26,7 @@ public final class Adviser {
     private static final List<Rule> RULES =
             List.of(
                     Rule.always(RepairRules::stepDown),
+                    Rule.always(StateRules::toReplacement),
                     Rule.always(RepairRules::reload),
                     new Rule(ConnectionRules::retry, Outlook::connectionsUnanswered),
                     new Rule(ConnectionRules::reopen, Outlook::connectionsOpen),
@@ -130,7 +131,7 @@ public final class Adviser {
 
     /// Orders steps as the user sees them below the recommended one: repairs, ways back and the rest, then those for connections.
     private static List<FollowUp> listed(List<Proposal> proposals, Situation s) {
-        List<Kind> ofMounts = List.of(Kind.GO_BACK, Kind.CONTINUE, Kind.DUE);
+        List<Kind> ofMounts = List.of(Kind.MOVE, Kind.GO_BACK, Kind.CONTINUE, Kind.DUE);
         List<Kind> ofConnections = List.of(Kind.CONTINUE, Kind.GO_BACK);
         return proposals.stream()
                 .map(Proposal::step)

@@ -1,6 +1,7 @@
 package dev.reseat.reload.adviser;
 
 import dev.reseat.reload.RunId;
+import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.text.Plurals;
@@ -90,10 +91,15 @@ public final class ClusterAdvice {
             MountAdvice advice = advise(troubled, Optional.of(series));
             if (advice.leadsOn() || (unfinished && troubled.isEmpty())) {
                 found.add(advice);
+
                 left.keySet().removeAll(paths);
             }
         }
         for (List<Assessed> group : alike(left.values())) {
+            if (found.stream()
+                    .anyMatch(advice -> moved(advice).contains(group.getFirst().mount().path()))) {
+                continue;
+            }
             if (found.size() >= GROUPS) {
                 skipped++;
             } else {
@@ -113,6 +119,18 @@ public final class ClusterAdvice {
                             List.of()));
         }
         return List.copyOf(found);
+    }
+
+    /// Returns the mounts that the recommended step moves, which need no advice of their own.
+    private static Set<MountPath> moved(MountAdvice advice) {
+        return Situation.mountsOf(
+                advice
+                        .steps()
+                        .recommended()
+                        .map(NextSteps.Offer::step)
+                        .filter(step -> step.kind() == NextStep.Kind.MOVE)
+                        .stream()
+                        .toList());
     }
 
     /// Lists the moves of this namespace that are unfinished. Plans nothing.

@@ -30,6 +30,8 @@ public record ManualStep(
         /// Gets a new token, because the server refuses the old one.
         SIGN_IN,
         RESTART_SERVER,
+        /// Keeps clients from writing to mounts that are down on a standby.
+        PAUSE_WRITES,
         /// Reloads mounts of another namespace, which no plan of this one can name.
         RELOAD_ELSEWHERE,
         /// Completes a disable or move of a mount.

@@ -2,6 +2,7 @@ package dev.reseat.reload.adviser;
 
 import dev.reseat.reload.FailoverCandidates;
 import dev.reseat.reload.Reporting;
+import dev.reseat.reload.advice.Unpinning;
 import dev.reseat.reload.adviser.ManualStep.Kind;
 import dev.reseat.reload.plan.ExpectedNodes;
 import dev.reseat.text.Plurals;
@@ -18,12 +19,14 @@ import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.MissedVersion;
 import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeReports;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Says what the user does outside Reseat, as far as a reading of the cluster tells that.
 record ManualSteps(Situation s) {
@@ -34,7 +37,7 @@ record ManualSteps(Situation s) {
         tainted().ifPresent(all::add);
         List<String> standbys =
                 s.mounts().stream()
-                        .filter(a -> StateRules.onlyRestartHelps(a, s.traits()))
+                        .filter(s::onlyRestartHelps)
                         .flatMap(a -> a.missedBy().stream())
                         .distinct()
                         .toList();
@@ -58,9 +61,43 @@ record ManualSteps(Situation s) {
         return all;
     }
 
-    /// A restart could cost the quorum while another node is away.
+    /// Names the way back for failed mounts that only a pin has given a version.
+    List<ManualStep> unpin() {
+        Stream<MountPath> failed =
+                Stream.concat(
+                        s.openHere().filter(f -> !f.unanswered()).map(f -> f.mount().path()),
+                        s.mounts().stream().filter(Assessed::down).map(a -> a.mount().path()));
+        return new Unpinning(s.now())
+                .sentences(failed).stream()
+                        .map(text -> new ManualStep(Kind.REMOVE_OBSTACLE, text))
+                        .toList();
+    }
+
     List<ManualStep> restartStandbys(List<String> standbys) {
-        ManualStep restart = new ManualStep(Kind.RESTART_SERVER, MissedVersion.cure(standbys));
+        return withAllNodes(MissedVersion.cure(standbys));
+    }
+
+    /// Names the cure for standbys on which no reload brings a mount back. It was tried on three nodes of OpenBao 2.6.2.
+    List<ManualStep> restartDownStandbys(List<String> standbys) {
+        String restart =
+                standbys.size() == 1
+                        ? "Restart and unseal %s."
+                        : "Restart %s one at a time, each unsealed and caught up before the next.";
+        // A standby can't migrate, and hides that. From 2.7.2, the repair that follows reloads it
+        // anyway.
+        String migration =
+                s.traits().standbysCanCrash()
+                        ? ""
+                        : " If the plugin migrates its data as it starts, reload it there once it works on the active node.";
+        return withAllNodes(
+                restart.formatted(NodeReports.joined(standbys))
+                        + " If a mount stays down there, the server log names the cause."
+                        + migration);
+    }
+
+    /// A restart could cost the quorum while another node is away.
+    private List<ManualStep> withAllNodes(String text) {
+        ManualStep restart = new ManualStep(Kind.RESTART_SERVER, text);
         List<String> away = ExpectedNodes.absent(s.now());
         return away.isEmpty() ? List.of(restart) : List.of(start(away), restart);
     }

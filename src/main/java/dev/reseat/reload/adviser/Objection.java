@@ -190,6 +190,36 @@ sealed interface Objection {
         }
     }
 
+    /// It starts a version whose file a higher one has taken.
+    ///
+    /// @param why a clause
+    record FileReplaced(String why) implements Objection {
+        @Override
+        public List<ManualStep> cure() {
+            return removeCause(
+                    "Restore the old file on each node before you reload, because %s."
+                            .formatted(why));
+        }
+    }
+
+    /// It brings a mount back on the active node, and leaves out standbys on which that is down too.
+    record LeavesStandbysDown(List<String> standbys) implements Objection {
+        @Override
+        public Optional<String> note() {
+            return Optional.of(
+                    "%s must be repaired before the active node."
+                            .formatted(Plurals.some(standbys)));
+        }
+    }
+
+    /// No reload brings its mounts back on these standbys, and a write could crash them once the active node can save.
+    record StandbysNeedRestart(List<ManualStep> cure) implements Objection {
+        @Override
+        public Holds holds() {
+            return Holds.EVERYTHING;
+        }
+    }
+
     /// A policy has refused the last two runs.
     record RefusedTwice() implements Objection {
         @Override

@@ -3,6 +3,7 @@ package dev.reseat.reload.adviser;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.LeftOut;
 import dev.reseat.reload.PlannedConnection;
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget.Connections.Config;
 import dev.reseat.reload.advice.ExposedNeighbors;
@@ -11,6 +12,8 @@ import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.advice.Repair;
 import dev.reseat.reload.advice.SharedFiles;
+import dev.reseat.reload.plan.DownOnStandbys;
+import dev.reseat.reload.plan.FileChecks;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.RefusedScope;
 import dev.reseat.vault.plugins.MountPath;
@@ -91,6 +94,8 @@ final class Objections {
         List<Objection> found =
                 Stream.of(
                                 nodesComeFirst(step),
+                                fileReplaced(step, plan),
+                                leavesStandbysDown(plan),
                                 harmsNeighbors(plan),
                                 endangersDoubted(step, plan),
                                 spreads(plan)
@@ -109,7 +114,9 @@ final class Objections {
                         .flatMap(Optional::stream)
                         .toList();
         // A restart starts the build too, so it waits for all other objections.
-        return found.isEmpty() ? missedVersion(plan).stream().toList() : found;
+        return found.isEmpty()
+                ? standbysNeedRestart(plan).or(() -> missedVersion(plan)).stream().toList()
+                : found;
     }
 
     private Optional<Objection> stop(FollowUp step, ReloadPlan plan) {
@@ -141,10 +148,16 @@ final class Objections {
                 step.kind() == Kind.STEP_DOWN
                         ? Objection.Holds.EVERYTHING
                         : Objection.Holds.THE_MOVE;
-        return Optional.of(new Objection.PlanStops(holds, cure(step, stops, reasons)));
+        return Optional.of(new Objection.PlanStops(holds, cure(step, plan, stops, reasons)));
     }
 
-    private List<ManualStep> cure(FollowUp step, List<Check> stops, List<String> reasons) {
+    private List<ManualStep> cure(
+            FollowUp step, ReloadPlan plan, List<Check> stops, List<String> reasons) {
+        Optional<Objection> restart = standbysNeedRestart(plan);
+        if (restart.isPresent()
+                && stops.stream().allMatch(c -> c.code() == Check.Code.NEEDS_RESTART)) {
+            return restart.get().cure();
+        }
         if (step instanceof NextStep stuck
                 && stops.stream().anyMatch(c -> c.code() == Check.Code.NO_SUCCESSOR)) {
             return List.of(manualSteps.restart(stuck.mounts()));
@@ -161,7 +174,9 @@ final class Objections {
                 || (check.denied() && s.watched().isPresent())
                 || check.code() == Check.Code.SUCCESSOR_CANNOT_START
                 || check.code() == Check.Code.NEIGHBOR_CANNOT_START
-                || (check.fails() && !step.repairs());
+                || (check.fails()
+                        && !step.repairs()
+                        && check.code() != Check.Code.DOWN_ON_STANDBYS);
     }
 
     /// Says why a plan can't be sent. For a plan without mounts, the first one that was left out gives the reason.
@@ -185,6 +200,36 @@ final class Objections {
             return Optional.empty();
         }
         return Optional.of(new Objection.ClusterComesFirst(true));
+    }
+
+    private Optional<Objection> fileReplaced(FollowUp step, ReloadPlan plan) {
+        return step.kind() == Kind.GO_BACK
+                ? Optional.empty()
+                : FileChecks.replaced(s.now(), plan).map(Objection.FileReplaced::new);
+    }
+
+    /// A plan that reaches these standbys later is the only way, and gets a manual step instead.
+    private static Optional<Objection> leavesStandbysDown(ReloadPlan plan) {
+        Set<String> reached =
+                plan.nodes().stream().map(PlannedNode::name).collect(Collectors.toSet());
+        List<String> left =
+                plan.checks().stream()
+                        .filter(c -> c.code() == Check.Code.DOWN_ON_STANDBYS)
+                        .flatMap(c -> c.nodes().stream())
+                        .filter(node -> !reached.contains(node))
+                        .toList();
+        return left.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Objection.LeavesStandbysDown(left));
+    }
+
+    private Optional<Objection> standbysNeedRestart(ReloadPlan plan) {
+        List<String> standbys = DownOnStandbys.needRestart(s.now(), plan);
+        return standbys.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Objection.StandbysNeedRestart(
+                                manualSteps.restartDownStandbys(standbys)));
     }
 
     /// A mount that needs attention needs a step, whatever the user has intended.

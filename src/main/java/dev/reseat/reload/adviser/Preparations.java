@@ -6,6 +6,7 @@ import dev.reseat.reload.UnseenCure;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.NextStep.Kind;
+import dev.reseat.reload.plan.DownOnStandbys;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
@@ -29,16 +30,28 @@ record Preparations(Situation s, StepPlanner planner) {
     }
 
     Needed of(FollowUp step, ReloadPlan plan) {
-        Needed own = byKind(step, plan);
+        List<String> unmigrated = DownOnStandbys.awaitMigration(s.now(), plan);
+        Needed own = unmigrated.isEmpty() ? byKind(step, plan) : Needed.NOTHING;
         List<ManualStep> all = new ArrayList<>(own.steps());
         // Its plan stops until the nodes can start the build, so that has to be said in any case.
         if (all.isEmpty()) {
             plan.checks().stream()
-                    .filter(Check::fails)
+                    .filter(c -> c.fails() && c.code() != Check.Code.DOWN_ON_STANDBYS)
                     .forEach(c ->
                             all.add(
                                     new ManualStep(
                                             ManualStep.Kind.REMOVE_CAUSE, c.text(), c.command())));
+        }
+        if (all.isEmpty()) {
+            all.addAll(checkFiles(plan, c -> c.code() == Check.Code.NEEDS_NEW_FILE).steps());
+        }
+        plan.checks().stream()
+                .filter(c ->
+                        c.code() == Check.Code.DOWN_ON_STANDBYS
+                                || c.code() == Check.Code.WRITES_MAY_CRASH)
+                .forEach(c -> all.add(new ManualStep(ManualStep.Kind.PAUSE_WRITES, c.text())));
+        if (!unmigrated.isEmpty()) {
+            all.addAll(new ManualSteps(s).restartDownStandbys(unmigrated));
         }
         if (step.kind() != Kind.GO_BACK) {
             s.outage().ifPresent(outage -> all.addAll(0, outage.cure()));
@@ -62,6 +75,7 @@ record Preparations(Situation s, StepPlanner planner) {
     private Needed byKind(FollowUp step, ReloadPlan plan) {
         return switch (step.kind()) {
             case CONTINUE -> Needed.NOTHING;
+            case MOVE -> beforeMove(plan);
             case DUE -> byState(step);
             case GO_BACK ->
                     checkFiles(plan, c -> c.code() == Check.Code.WAY_BACK_UNCHECKED && c.risk());
@@ -76,6 +90,20 @@ record Preparations(Situation s, StepPlanner planner) {
                         .filter(which)
                         .map(c ->
                                 new ManualStep(ManualStep.Kind.CHECK_FILES, c.text(), c.command()))
+                        .toList());
+    }
+
+    /// Reseat can't see which build a file holds, so the user compares it first.
+    private static Needed beforeMove(ReloadPlan plan) {
+        return Needed.of(
+                plan.checks().stream()
+                        .filter(c -> c.code() == Check.Code.NEEDS_NEW_FILE)
+                        .map(c ->
+                                new ManualStep(
+                                        ManualStep.Kind.CHECK_FILES,
+                                        "Compare the file’s sha256 on each node with that of %1$s, and move only if all agree. To keep the old file instead, remove %1$s from the catalog."
+                                                .formatted(plan.choice().version()),
+                                        c.command()))
                         .toList());
     }
 

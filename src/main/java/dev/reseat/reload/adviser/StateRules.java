@@ -16,15 +16,17 @@ import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.NextStart;
-import dev.reseat.vault.traits.ServerTraits;
 import dev.reseat.vault.traits.ServerTraits.Standbys;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Proposes steps by the state of a mount, whoever has caused it. Its rules are in the list of [Adviser].
 final class StateRules {
@@ -70,13 +72,43 @@ final class StateRules {
                         a.due()
                                 && !rest.contains(a.mount().path())
                                 && !isBroken(a)
-                                && !onlyRestartHelps(a, s.traits()));
+                                && !s.onlyRestartHelps(a));
     }
 
-    static boolean onlyRestartHelps(Assessed mount, ServerTraits traits) {
-        return mount.state() instanceof MountState.Differs
-                && !mount.missedBy().isEmpty()
-                && !traits.standbyLearnsTune();
+    /// Moves mounts to the version that has taken their file. All mounts of the old version go along, because they may share its process.
+    static List<FollowUp> toReplacement(Situation s) {
+        Assessment now = s.now();
+        Set<NextStart> replaced =
+                Stream.concat(
+                                s.mounts().stream(),
+                                s.openHere().flatMap(f -> now.mount(f.mount().path()).stream()))
+                        .filter(a -> isBroken(a) || a.cannotStartAgain())
+                        .map(Assessed::next)
+                        .filter(next -> now.replaced().by(next).isPresent())
+                        .collect(Collectors.toCollection(LinkedHashSet::new));
+        List<FollowUp> steps = new ArrayList<>();
+        Set<MountPath> rest =
+                Situation.mountsOf(
+                        MoveRules.halfDone(s).stream()
+                                .filter(step ->
+                                        step instanceof NextStep next && next.version() != null)
+                                .toList());
+        for (NextStart old : replaced) {
+            List<MountPath> mounts =
+                    now.mounts().stream()
+                            .filter(a -> !a.elsewhere() && !a.tainted() && a.next().equals(old))
+                            .map(a -> a.mount().path())
+                            .filter(path -> !rest.contains(path))
+                            .toList();
+            if (!mounts.isEmpty()) {
+                steps.add(
+                        NextStep.move(
+                                mounts,
+                                now.replaced().by(old).orElseThrow().build().version(),
+                                now.snapshot()));
+            }
+        }
+        return steps;
     }
 
     /// Mounts that need the same nodes share one reload.

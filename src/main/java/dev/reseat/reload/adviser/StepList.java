@@ -55,7 +55,14 @@ record StepList(Situation s, List<TriedStep> tried) {
             tried.stream().filter(t -> t.step().repairs()).forEach(t -> byHand.addAll(t.before()));
         }
         return new NextSteps(
-                new Recommendation.Check(), offers(), List.copyOf(byHand), List.copyOf(notes()));
+                new Recommendation.Check(),
+                offers(),
+                byHand.stream()
+                        .sorted(
+                                Comparator.comparing(
+                                        manual -> manual.kind() != ManualStep.Kind.PAUSE_WRITES))
+                        .toList(),
+                List.copyOf(notes()));
     }
 
     /// Lists what the cluster itself needs. Without a quorum, no token can be checked and nothing can be read.
@@ -116,7 +123,7 @@ record StepList(Situation s, List<TriedStep> tried) {
         }
         if (s.troubled()
                 && tried.stream().noneMatch(t -> t.offered() && t.step().kind() == Kind.GO_BACK)) {
-            WayBack.withoutVersion(s.series()).ifPresent(notes::add);
+            WayBack.withoutVersion(s.series(), s.now()).ifPresent(notes::add);
         }
         return notes;
     }
@@ -129,6 +136,9 @@ record StepList(Situation s, List<TriedStep> tried) {
                 .filter(t -> !t.offered() && !(repairs && t.step().kind() == Kind.CONTINUE))
                 .forEach(t -> found.addAll(t.before()));
         found.addAll(new ManualSteps(s).outsideAnyStep());
+        if (tried.stream().noneMatch(t -> t.offered() && t.goesBack())) {
+            found.addAll(new ManualSteps(s).unpin());
+        }
         return found;
     }
 }

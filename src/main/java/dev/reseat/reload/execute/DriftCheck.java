@@ -114,7 +114,7 @@ final class DriftCheck {
             return Optional.of(
                     new Stop(
                             Stop.Code.MOUNTS_CHANGED,
-                            "Not sent, because the plan expects another version: %s. Somebody has just changed that, or the standby has missed a change."
+                            "Not sent, because %s, unlike in the plan. Somebody has just changed that, or the standby has missed a change and needs a restart."
                                     .formatted(some(settings))));
         }
         if (!unread.isEmpty()) {

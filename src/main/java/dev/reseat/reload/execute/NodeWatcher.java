@@ -81,7 +81,7 @@ public final class NodeWatcher {
     /// The result of the check before a step, as clauses for the user.
     ///
     /// @param differences what has changed since the plan was made
-    /// @param settings the other versions that are set on a standby, which may only have missed a change
+    /// @param settings what differs on a standby, which may only have missed a change
     /// @param unread what could not be read although the token has the right
     record Before(List<String> differences, List<String> settings, List<String> unread) {}
 
@@ -217,6 +217,9 @@ public final class NodeWatcher {
         ReloadPlan plan = recorder.run().plan();
         PlannedNode here = plan.nodes().get(node);
         PlannedMount m = planned(mount);
+        if (here.role() == NodeRole.STANDBY && seen instanceof MountReading.NoMount) {
+            return Optional.of("%s isn’t mounted on %s".formatted(m.path(), here.name()));
+        }
         return here.role() == NodeRole.STANDBY
                         && seen instanceof MountReading.Own own
                         && !m.isNot(own)

@@ -12,12 +12,12 @@ import dev.reseat.reload.RiskKind;
 import dev.reseat.reload.StartEvidence;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.advice.SharedFiles;
+import dev.reseat.reload.advice.Unpinning;
 import dev.reseat.reload.advice.WayBack;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.MountPath;
-import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Capabilities;
@@ -26,7 +26,6 @@ import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.traits.ServerTraits;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +54,10 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
             found.stop(Code.NO_MOUNTS, "None of the selected mounts can be reloaded.");
         }
         if (plan.mounts().stream().anyMatch(PlannedMount::external)) {
-            sharedFiles();
+            snapshot()
+                    .catalog()
+                    .known()
+                    .ifPresent(c -> new FileChecks(assessment, c, plan).addTo(found, evidence));
             failures();
             tainted();
             cannotSave();
@@ -91,36 +93,6 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
                                         .formatted(mount.path(), n.missing()));
                     }
                 });
-    }
-
-    /// A program that was overwritten by its next version can't start again.
-    private void sharedFiles() {
-        Optional<Catalog> catalog = snapshot().catalog().known();
-        Set<String> shared = new TreeSet<>();
-        for (PlannedMount m : plan.mounts()) {
-            String version =
-                    m.expectation() instanceof ExpectedBuild.Changes(var to)
-                            ? to.version()
-                            : m.configuredVersion();
-            catalog.flatMap(c -> c.row(m.path().type(), m.plugin(), version))
-                    .ifPresent(row -> shared.addAll(fileConflicts(catalog.get(), row)));
-        }
-        shared.forEach(text -> found.warn(RiskKind.FAILS, Code.SHARED_FILE, text));
-    }
-
-    /// Returns a sentence for each other entry that expects another program in the file of this one.
-    private static List<String> fileConflicts(Catalog catalog, Plugin row) {
-        String file = catalog.file(row).orElse("");
-        List<String> sentences = new ArrayList<>();
-        for (Plugin other : catalog.rivals(file, row.build().sha256())) {
-            // An entry without a sha256 starts whatever the file holds.
-            if (!row.build().withoutSum() && !other.build().withoutSum()) {
-                sentences.add(
-                        "%s and %s use one file, %s, so only one of them can start."
-                                .formatted(row.fullName(), other.fullName(), file));
-            }
-        }
-        return sentences;
     }
 
     private void failures() {
@@ -350,7 +322,21 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
                         || !(WayBack.inCatalog(known, m.path(), m.plugin(), before)
                                 || WayBack.restoresPin(known, plan.choice(), m))) {
                     boolean getsVersion = before.version().isEmpty() && !to.version().isEmpty();
-                    (getsVersion ? unversioned : gone).add(build);
+                    if (getsVersion
+                            && known != null
+                            && known.row(m.path().type(), m.plugin(), "")
+                                    .filter(row -> row.build().equals(before))
+                                    .isPresent()
+                            && assessment
+                                    .mount(m.path())
+                                    .filter(a -> new Unpinning(assessment).leadsBack(a.mount()))
+                                    .isPresent()) {
+                        found.note(
+                                Code.WAY_BACK,
+                                "To go back to %s, remove its pin and reload.".formatted(build));
+                    } else {
+                        (getsVersion ? unversioned : gone).add(build);
+                    }
                     continue;
                 }
                 SharedFiles.State file =

@@ -62,6 +62,7 @@ final class PlanChecks {
             case ReloadTarget.ActiveNode _ -> {
                 token();
                 new NodeChecks(snapshot, plan, found).stepDown();
+                new DownOnStandbys(assessment).addTo(found, plan);
                 StandbyFiles.ofPlainStandbys(snapshot, found)
                         .ifPresent(files -> files.forStepDown(plan));
                 new StandbyFiles(snapshot, found).forSignedReleases(plan);
@@ -98,6 +99,7 @@ final class PlanChecks {
         server();
         TestSentences.planned(plan).ifPresent(text -> found.note(Code.TEST_READS, text));
         new NodeChecks(snapshot, plan, found).add(assessment);
+        new DownOnStandbys(assessment).addTo(found, plan);
         new HarmChecks(assessment, plan, found, evidence).add();
         new NeighborChecks(snapshot, plan, found).add();
         stranded.addTo(found, plan);

@@ -18,12 +18,15 @@ import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.MissedMoves;
 import dev.reseat.vault.snapshot.NextStart;
+import dev.reseat.vault.snapshot.ReplacedFiles;
 import dev.reseat.vault.snapshot.TokenFacts;
 import dev.reseat.vault.traits.ServerTraits;
 import java.time.InstantSource;
@@ -87,6 +90,7 @@ public final class Planner {
                 new ArrayList<>(ExpectedNodes.of(snapshot, choice, connection.entry()));
         NodeBuilds builds = new NodeBuilds(snapshot);
 
+        MissedMoves moves = snapshot.external().missedMoves();
         Optional<Part<Catalog>> aimed = catalogAfterPinning(snapshot, choice, chosen);
         for (Assessed a : chosen) {
             NextStart next =
@@ -97,12 +101,19 @@ public final class Planner {
             Optional<String> why =
                     a.mount().overridesPin() && choice.pinning() != ReloadChoice.Pinning.KEEP
                             ? Optional.of("It overrides the pin of its plugin.")
-                            : cannotBeReloaded(a.mount(), next, choice.target(), traits);
+                            : cannotBeReloaded(a.mount(), next, choice.target(), traits)
+                                    .or(() -> unknownPath(a, moves, choice, nodes));
             if (why.isPresent()) {
                 leftOut.add(new LeftOut(a.mount().path(), why.get()));
             } else {
                 Mount m = a.mount();
-                mounts.add(planned(m, builds.at(nodes.getFirst(), m), next, pinned));
+                mounts.add(
+                        planned(
+                                m,
+                                builds.at(nodes.getFirst(), m),
+                                next,
+                                pinned,
+                                assessment.replaced()));
                 if (choice.nodeByNode()) {
                     nodes.replaceAll(n -> builds.needsRestart(n, m, next) ? n.restarted() : n);
                 }
@@ -115,8 +126,11 @@ public final class Planner {
         List<PlannedConnection> connections = databases.connections(choice.target(), mounts);
         FailureChecks failures = new FailureChecks(assessment, choice, mounts, connections);
         List<MountPath> canaries = failures.canaries();
-        if (!canaries.isEmpty() && canBeListed(choice, chosen, traits)) {
-            // One request by name has no canary.
+        Map<MountPath, Set<NodeAddress>> first =
+                new DownOnStandbys(assessment).first(choice, mounts);
+        boolean twoOrders = !first.isEmpty() && first.size() < mounts.size();
+        if ((!canaries.isEmpty() || twoOrders) && canBeListed(choice, chosen, traits)) {
+            // One request by name has no canary, and takes the nodes in one order.
             return plan(assessment, listing(wanted, chosen), connection);
         }
         Set<MountPath> unfinished = Set.of();
@@ -127,7 +141,7 @@ public final class Planner {
         StepSplitter.Cut cut =
                 StepSplitter.cut(
                         mounts,
-                        new StepSplitter.Order(canaries, unfinished, Set.of()),
+                        new StepSplitter.Order(canaries, unfinished, Set.of(), first),
                         choice,
                         traits,
                         nodes,
@@ -167,7 +181,8 @@ public final class Planner {
                 new StrandedMounts(assessment, bare, processes, evidence.apply(bare));
         Set<MountPath> together = stranded.together(bare);
         if (!together.isEmpty()) {
-            StepSplitter.Order order = new StepSplitter.Order(canaries, unfinished, together);
+            StepSplitter.Order order =
+                    new StepSplitter.Order(canaries, unfinished, together, first);
             cut = StepSplitter.cut(mounts, order, choice, traits, nodes, snapshot.namespace());
             bare = bare.divided(cut.mounts(), cut.steps());
         }
@@ -217,7 +232,15 @@ public final class Planner {
     }
 
     private PlannedMount planned(
-            Mount mount, @Nullable PluginBuild running, NextStart next, String pinned) {
+            Mount mount,
+            @Nullable PluginBuild running,
+            NextStart next,
+            String pinned,
+            ReplacedFiles files) {
+        Optional<Plugin> rival =
+                next instanceof NextStart.Row(Plugin row, _)
+                        ? files.rivalOf(row)
+                        : Optional.empty();
         return new PlannedMount(
                 mount.path(),
                 mount.plugin(),
@@ -227,7 +250,8 @@ public final class Planner {
                 mount.accessor(),
                 pinned,
                 mount.overridesPin(),
-                testReads.apply(mount.path()).orElse(null));
+                testReads.apply(mount.path()).orElse(null),
+                rival.map(Plugin::build).orElse(null));
     }
 
     private static Mount aimedAt(Mount mount, ReloadChoice choice) {
@@ -316,5 +340,17 @@ public final class Planner {
                     n.missing() + " isn’t in the catalog, so a reload would take this mount down.");
         }
         return Optional.empty();
+    }
+
+    /// Leaves a mount out of a list if a node of the plan doesn't know its path.
+    private static Optional<String> unknownPath(
+            Assessed mount, MissedMoves moves, ReloadChoice choice, List<PlannedNode> nodes) {
+        boolean reached =
+                nodes.stream()
+                        .map(PlannedNode::name)
+                        .anyMatch(moves.of(mount.location())::contains);
+        return reached && choice.target() instanceof ReloadTarget.OfMounts
+                ? moves.sentence(mount.location())
+                : Optional.empty();
     }
 }

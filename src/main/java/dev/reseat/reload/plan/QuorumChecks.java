@@ -3,9 +3,11 @@ package dev.reseat.reload.plan;
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.FailoverCandidates;
 import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RiskKind;
 import dev.reseat.reload.RunningNodes;
+import dev.reseat.reload.Step;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
@@ -24,9 +26,11 @@ record QuorumChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) 
         if (plan.choice().nodeByNode()
                 && running.complete()
                 && running.all().stream().allMatch(this::planned)) {
+            boolean usual = plan.steps().stream().noneMatch(this::followsStandby);
             found.pass(
                     Code.RELOADS_ALL_NODES,
-                    "Each node gets its own request, the active one first. The first failure stops the rest.");
+                    "Each node gets its own request%s. The first failure stops the rest."
+                            .formatted(usual ? ", the active one first" : ""));
         }
         boolean standbys =
                 plan.nodes().stream().anyMatch(n -> n.role() != NodeRole.ACTIVE)
@@ -52,6 +56,14 @@ record QuorumChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) 
 
     private boolean planned(Node node) {
         return plan.nodes().stream().anyMatch(n -> n.is(node));
+    }
+
+    /// Returns true for a request to the active node that a standby has got before.
+    private boolean followsStandby(Step step) {
+        return step.number() > 0
+                && step.asked().equals(PlannedNode.activeOf(plan.nodes()).asked())
+                && !step.mounts().isEmpty()
+                && step.mounts().equals(plan.steps().get(step.number() - 1).mounts());
     }
 
     private void mayStop(String text) {

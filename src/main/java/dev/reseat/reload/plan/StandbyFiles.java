@@ -380,6 +380,20 @@ final class StandbyFiles {
                 .orElse("FILE");
     }
 
+    /// Returns the commands that compare the file of a row with its sha256.
+    String comparison(ReloadPlan plan, Plugin row) {
+        if (fromImage(row)) {
+            return "";
+        }
+        String path =
+                "PLUGIN_DIRECTORY/"
+                        + folder(row).map(ReleaseFolder::file).orElseGet(() -> file(row));
+        return PodCommands.of(plan)
+                .map(pods -> pods.checksum(addresses(), path, row.build().sha256()))
+                .or(() -> checksum(row, path))
+                .orElse("");
+    }
+
     /// Copies to another name first, because a server may start the file meanwhile. Words in capitals are left to the user: no API
     /// tells them.
     ///
@@ -388,13 +402,11 @@ final class StandbyFiles {
         if (fromImage(row)) {
             return "";
         }
-        Optional<ReleaseFolder> folder = folder(row);
-        String file = folder.map(ReleaseFolder::file).orElseGet(() -> file(row));
-        Optional<PodCommands> pods = PodCommands.of(plan);
-        if (pods.isPresent()) {
-            return pods.get()
-                    .checksum(addresses(), "PLUGIN_DIRECTORY/" + file, row.build().sha256());
+        if (PodCommands.of(plan).isPresent()) {
+            return comparison(plan, row);
         }
+        Optional<ReleaseFolder> folder = folder(row);
+        String file = file(row);
         String hosts =
                 nodes.isEmpty()
                         ? "SSH_HOSTS_OF_THE_STANDBYS"

@@ -9,6 +9,7 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Step;
 import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.PlannedRequest;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.NodeRole;
@@ -61,7 +62,12 @@ final class StepSplitter {
     /// @param failed those on which the same build has failed, the likeliest to fail again first
     /// @param unfinished those that run their build on some nodes only
     /// @param together those whose process can't start again
-    record Order(List<MountPath> failed, Set<MountPath> unfinished, Set<MountPath> together) {}
+    /// @param standbysFirst the standbys that get the request for a mount before the active node
+    record Order(
+            List<MountPath> failed,
+            Set<MountPath> unfinished,
+            Set<MountPath> together,
+            Map<MountPath, Set<NodeAddress>> standbysFirst) {}
 
     /// Returns the most mounts that one request names.
     static int largest(ServerTraits traits) {
@@ -102,7 +108,7 @@ final class StepSplitter {
                 return new Cut(List.of(), List.of(down));
             }
         }
-        return new Cut(List.copyOf(steps.ordered), steps.at(nodes));
+        return new Cut(List.copyOf(steps.ordered), steps.at(nodes, order));
     }
 
     /// Moves, sets or removes the pin of each plugin, before anything is reloaded. It can't be done in batches.
@@ -152,7 +158,7 @@ final class StepSplitter {
     }
 
     /// Addresses the requests. Each node gets all of them before the next one, or each batch reaches all nodes before the next.
-    private List<Step> at(List<PlannedNode> nodes) {
+    private List<Step> at(List<PlannedNode> nodes, Order order) {
         List<Step> steps = new ArrayList<>();
         List<List<Integer>> groups = nodeGroups(nodes);
         pins(nodes, steps);
@@ -164,7 +170,17 @@ final class StepSplitter {
                 if (choice.byBatch()) {
                     set(r.mounts(), nodes, steps);
                 }
-                groups.forEach(reached -> add(r, reached, nodes, steps));
+                Set<NodeAddress> first = new HashSet<>();
+                r.mounts()
+                        .forEach(m ->
+                                first.addAll(
+                                        order.standbysFirst()
+                                                .getOrDefault(ordered.get(m).path(), Set.of())));
+                groups.stream()
+                        .sorted(
+                                Comparator.comparing(reached ->
+                                        !first.contains(nodes.get(reached.getFirst()).asked())))
+                        .forEach(reached -> add(r, reached, nodes, steps));
             }
         } else {
             groups.forEach(reached -> requests.forEach(r -> add(r, reached, nodes, steps)));
@@ -225,11 +241,16 @@ final class StepSplitter {
         if (!failed.isEmpty() && !mounts.getFirst().external() && mounts.size() > 1) {
             list(Step.Role.CANARY, List.of(mounts.removeFirst()));
         }
-        Map<String, List<PlannedMount>> external = new LinkedHashMap<>();
+        Map<List<Object>, List<PlannedMount>> external = new LinkedHashMap<>();
         List<PlannedMount> builtins = new ArrayList<>();
         for (PlannedMount m : mounts) {
             if (m.external()) {
-                external.computeIfAbsent(m.path().type() + "/" + m.plugin(), _ -> new ArrayList<>())
+                // Mounts that work share no request with those whose standbys go first.
+                boolean apart =
+                        order.standbysFirst().containsKey(m.path())
+                                && !order.together().contains(m.path());
+                external.computeIfAbsent(
+                                List.of(m.path().type(), m.plugin(), apart), _ -> new ArrayList<>())
                         .add(m);
             } else {
                 builtins.add(m);

@@ -18,10 +18,10 @@ import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
-import dev.reseat.vault.plugins.Versions;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.ProcessKey;
+import dev.reseat.vault.snapshot.ReplacedFiles;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -100,27 +100,21 @@ public final class StrandedMounts {
                     now);
             return;
         }
-        overwriter(row.get(), catalog, plan)
-                .ifPresent(later ->
+        // If the plan starts the higher version, the file can't hold the lower one.
+        Set<String> started = started(plan, process.type(), process.plugin());
+        now.replaced()
+                .by(row.get())
+                .or(() ->
+                        now.replaced()
+                                .rivalOf(row.get())
+                                .filter(higher -> started.contains(higher.build().version())))
+                .ifPresent(higher ->
                         add(
                                 process,
-                                "%s has taken the file of %s".formatted(later.fullName(), label),
+                                ReplacedFiles.clause(row.get(), higher),
                                 "give each version a file of its own",
                                 members,
                                 now));
-    }
-
-    /// Finds a higher version that the plan starts from the same file. If that starts, the file no longer holds the entry's program.
-    private static Optional<Plugin> overwriter(Plugin row, Catalog catalog, ReloadPlan plan) {
-        Set<String> started = started(plan, row.type(), row.name());
-        return catalog.file(row).stream()
-                .flatMap(file -> catalog.rivals(file, row.build().sha256()).stream())
-                .filter(p -> p.type() == row.type() && p.name().equals(row.name()))
-                .filter(p -> !row.build().withoutSum() && started.contains(p.build().version()))
-                .filter(p ->
-                        Versions.LOWEST_FIRST.compare(p.build().version(), row.build().version())
-                                > 0)
-                .findFirst();
     }
 
     private static Set<String> started(ReloadPlan plan, PluginType type, String plugin) {
@@ -238,6 +232,7 @@ public final class StrandedMounts {
         int planned = mounts.size();
         lost.stream()
                 .filter(l -> l.process().type() == type && l.process().plugin().equals(plugin))
+                .filter(l -> !versions.contains(l.process().version()))
                 .forEach(l -> mounts.addAll(l.working()));
         ReloadChoice choice = plan.choice();
         if (versions.size() != 1

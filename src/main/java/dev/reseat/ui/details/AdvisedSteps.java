@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -154,6 +155,7 @@ record AdvisedSteps(NextSteps steps, Set<MountPath> own, boolean movesOn, boolea
             case HEAL, RETRY, STEP_DOWN -> "details-heal";
             case DUE -> "details-reload-due";
             case GO_BACK -> "details-back";
+            case MOVE -> "details-move-on";
             case CONTINUE -> "details-continue";
         };
     }
@@ -196,6 +198,9 @@ record AdvisedSteps(NextSteps steps, Set<MountPath> own, boolean movesOn, boolea
             case CONTINUE -> Messages.text("run.continue.with", where);
             case STEP_DOWN -> Messages.text("reload.next.stepDown", nodes(step));
             case GO_BACK -> backWords(step, where);
+            case MOVE ->
+                    Messages.text(
+                            "reload.next.move", Objects.requireNonNull(step.version()), where);
         };
     }
 

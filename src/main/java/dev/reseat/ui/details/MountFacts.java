@@ -183,11 +183,8 @@ record MountFacts(
         }
         List<MountPath> mount = List.of(path());
         Action select = panel.select(mount);
-        // without a catalog entry, a reload would take it down
-        Action.Kind kind =
-                assessed.state() instanceof MountState.NoCatalogRow
-                        ? Action.Kind.RISKY
-                        : Action.Kind.PLAIN;
+
+        Action.Kind kind = assessed.cannotStartAgain() ? Action.Kind.RISKY : Action.Kind.PLAIN;
         Action reload = panel.reload("details-reload", kind, mount);
         if (advice.reloadsAtNodes()) {
             String everywhere = Messages.text("details.reload.everywhere");

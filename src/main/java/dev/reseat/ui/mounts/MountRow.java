@@ -182,7 +182,7 @@ public record MountRow(
     Optional<Tone> nextTone() {
         return switch (assessed.state()) {
             case MountState.NeedsReload _ -> Optional.of(Tone.ATTENTION);
-            case MountState.NoCatalogRow _ -> Optional.of(Tone.DANGER);
+            case MountState.NoCatalogRow _, MountState.FileReplaced _ -> Optional.of(Tone.DANGER);
             case MountState.InOrder _,
                     MountState.LastReloadFailed _,
                     MountState.Down _,

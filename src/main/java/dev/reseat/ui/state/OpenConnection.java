@@ -71,6 +71,10 @@ public record OpenConnection(
                         problem("shell.unsaved", now.unsaved(), Tone.DANGER),
                         problem("shell.failed", now.failed(), Tone.DANGER),
                         problem("shell.notInCatalog", unregistered, Tone.DANGER),
+                        problem(
+                                "shell.fileReplaced",
+                                concerns.contains(Health.Concern.FILE_REPLACED) ? 1 : 0,
+                                Tone.DANGER),
                         problem("shell.nodes.unhealthy", unhealthy, Tone.DANGER),
                         problem("shell.due", now.due(), Tone.ATTENTION),
                         problem("shell.unknown", now.unanswered().size(), Tone.NEUTRAL))

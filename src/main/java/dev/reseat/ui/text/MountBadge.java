@@ -28,6 +28,8 @@ public final class MountBadge {
                                     s.nodes().getFirst()),
                             Tone.DANGER,
                             s.why());
+            case MountState.FileReplaced s ->
+                    badge(Messages.text("mounts.state.fileReplaced"), Tone.DANGER, s.why());
             case MountState.CannotSave s ->
                     badge(Messages.text("mounts.state.cannotSave"), Tone.DANGER, s.why());
             case MountState.Differs s ->

@@ -189,6 +189,35 @@ public final class Catalog {
                 .toList();
     }
 
+    /// Finds the rows whose file a higher version of their plugin is registered with, under another sha256. Each has the highest such
+    /// version. An entry without a sha256 starts whatever its file holds, and one of an image has no file.
+    public Map<Plugin, Plugin> overwritten() {
+        Map<List<Object>, Plugin> highest = new HashMap<>();
+        Map<Plugin, Plugin> found = new HashMap<>();
+        for (Plugin row :
+                files.keySet().stream()
+                        .filter(this::hasOwnFile)
+                        .sorted(ORDER.reversed())
+                        .toList()) {
+            Plugin higher =
+                    highest.putIfAbsent(
+                            List.of(row.type(), row.name(), file(row).orElseThrow()), row);
+            if (higher != null
+                    && !row.build().withoutSum()
+                    && !higher.build().sha256().equals(row.build().sha256())) {
+                found.put(row, higher);
+            }
+        }
+        return found;
+    }
+
+    private boolean hasOwnFile(Plugin row) {
+        return row(row.type(), row.name(), row.build().version()).equals(Optional.of(row))
+                && file(row).isPresent()
+                && source(row).filter(EntrySource::downloaded).isEmpty()
+                && launch(row).filter(l -> !l.image().isEmpty()).isEmpty();
+    }
+
     /// All rows by type, name and version, lowest version first.
     public List<Plugin> plugins() {
         return plugins;

@@ -29,6 +29,7 @@ record Conclusion(Evidence e) {
             case MountState.Down _ -> adviceWhenDown();
             case MountState.CannotSave s -> s.why();
             case MountState.Differs d -> d.why();
+            case MountState.FileReplaced f -> f.why();
             case MountState.Doubted d -> d.why();
             case MountState.NoCatalogRow _ -> "The next reload, unseal or failover takes it down.";
             case MountState.Unknown _ when e.mount().unnamed() ->

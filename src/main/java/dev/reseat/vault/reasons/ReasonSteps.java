@@ -227,12 +227,14 @@ final class ReasonSteps {
                     explains(
                             About.RELOAD, "A change takes effect only when the mount is reloaded.");
             case MountState.LastReloadFailed s -> explains(About.RELOAD, s.why());
-            case MountState.InOrder _, MountState.NoCatalogRow _ when !e.mount().builtin() ->
+            case MountState.InOrder _, MountState.NoCatalogRow _, MountState.FileReplaced _
+                    when !e.mount().builtin() ->
                     unseen(
                             About.RELOAD,
                             "The server doesn’t report when it started or whether it responds.");
             case MountState.InOrder _,
                     MountState.NoCatalogRow _,
+                    MountState.FileReplaced _,
                     MountState.Unknown _,
                     MountState.Unanswered _,
                     MountState.Doubted _,

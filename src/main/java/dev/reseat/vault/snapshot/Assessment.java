@@ -48,6 +48,7 @@ public final class Assessment {
     private final Map<MountLocation, List<FailedReload>> failuresByMount;
     private final int failed;
     private final boolean nodesOutdated;
+    private final ReplacedFiles replaced;
 
     /// The same without the failures; null if this has none.
     private final @Nullable Assessment shown;
@@ -56,7 +57,8 @@ public final class Assessment {
     ///
     /// @param elsewhere true if its namespace isn't the snapshot's, so that no plan of the snapshot can hold it
     /// @param failed true if the history has a failure of it that stands
-    /// @param missedBy the standbys on which it is set to another version than on the active node. See [MissedVersion].
+    /// @param missedBy the standbys on which it has another version or path than on the active node. See [MissedVersion] and
+    ///     [MissedMoves].
     public record Assessed(
             Mount mount,
             NextStart next,
@@ -123,6 +125,7 @@ public final class Assessment {
                 case MountState.InOrder _,
                         MountState.CannotSave _,
                         MountState.NoCatalogRow _,
+                        MountState.FileReplaced _,
                         MountState.Unanswered _,
                         MountState.Doubted _,
                         MountState.Unknown _ ->
@@ -148,6 +151,12 @@ public final class Assessment {
 
         public boolean downAt(Node node) {
             return state instanceof MountState.Down d && d.nodes().contains(node.name());
+        }
+
+        /// Returns true if it works, but its next start would fail.
+        public boolean cannotStartAgain() {
+            return state instanceof MountState.NoCatalogRow
+                    || state instanceof MountState.FileReplaced;
         }
 
         public boolean down() {
@@ -194,10 +203,12 @@ public final class Assessment {
                 failures.standing().stream().collect(groupingBy(FailedReload::mount));
         Set<MountLocation> doubted =
                 failures.doubts().stream().map(FailedReload::mount).collect(Collectors.toSet());
+        this.replaced = new ReplacedFiles(snapshot, failures);
+        List<Assessed> marked = replaced.mark(assessed);
         List<Assessed> mounts =
                 failuresByMount.isEmpty() && doubted.isEmpty()
-                        ? assessed
-                        : assessed.stream()
+                        ? marked
+                        : marked.stream()
                                 .map(a ->
                                         a.after(
                                                 failuresOf(a.location()),
@@ -382,6 +393,10 @@ public final class Assessment {
 
     public FailedReloads failures() {
         return failures;
+    }
+
+    public ReplacedFiles replaced() {
+        return replaced;
     }
 
     /// Finds the standing failure that tells why a mount is down, if its node only says that it has no backend.

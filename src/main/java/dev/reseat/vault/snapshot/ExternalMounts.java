@@ -17,13 +17,15 @@ import org.jspecify.annotations.Nullable;
 /// @param unprobed number of rows that haven't had their turn, because each reading probes only some
 /// @param forbidden the gaps about other namespaces that the token has no right to see
 /// @param hosts the nodes that run plugins, and so must answer for each mount
+/// @param missedMoves these have no rows
 public record ExternalMounts(
         List<Row> rows,
         List<String> gaps,
         Map<String, String> nodeByGap,
         int unprobed,
         Set<String> forbidden,
-        List<Host> hosts) {
+        List<Host> hosts,
+        MissedMoves missedMoves) {
     public static final ExternalMounts NONE = new ExternalMounts(List.of(), List.of());
 
     public ExternalMounts {
@@ -32,6 +34,16 @@ public record ExternalMounts(
         nodeByGap = Map.copyOf(nodeByGap);
         forbidden = Set.copyOf(forbidden);
         hosts = List.copyOf(hosts);
+    }
+
+    public ExternalMounts(
+            List<Row> rows,
+            List<String> gaps,
+            Map<String, String> nodeByGap,
+            int unprobed,
+            Set<String> forbidden,
+            List<Host> hosts) {
+        this(rows, gaps, nodeByGap, unprobed, forbidden, hosts, MissedMoves.NONE);
     }
 
     public ExternalMounts(List<Row> rows, List<String> gaps, Map<String, String> nodeByGap) {

@@ -3,6 +3,7 @@ package dev.reseat.vault.snapshot;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.Plugin;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 /// @param doubts recent ones about neighbors that may have failed unseen, since which nothing has changed
 /// @param unread why failures may be missing, as a sentence; empty if none is
 /// @param unreadNote the same for failures of any age, which may only be notes
+/// @param restarted the catalog rows that have started well, although a higher version is registered with their file
 public record FailedReloads(
         List<FailedReload> standing,
         List<FailedReload> old,
@@ -25,7 +27,8 @@ public record FailedReloads(
         List<FailedReload> unanswered,
         List<FailedReload> doubts,
         String unread,
-        String unreadNote) {
+        String unreadNote,
+        Set<Plugin> restarted) {
     public static final FailedReloads NONE =
             new FailedReloads(List.of(), List.of(), List.of(), List.of(), List.of(), "", "");
 
@@ -38,6 +41,18 @@ public record FailedReloads(
         past = List.copyOf(past);
         unanswered = List.copyOf(unanswered);
         doubts = List.copyOf(doubts);
+        restarted = Set.copyOf(restarted);
+    }
+
+    public FailedReloads(
+            List<FailedReload> standing,
+            List<FailedReload> old,
+            List<FailedReload> past,
+            List<FailedReload> unanswered,
+            List<FailedReload> doubts,
+            String unread,
+            String unreadNote) {
+        this(standing, old, past, unanswered, doubts, unread, unreadNote, Set.of());
     }
 
     /// Returns the reloads that no success has followed: standing failures, notes, lost answers and doubts.
@@ -86,6 +101,7 @@ public record FailedReloads(
             case MountState.Down _,
                     MountState.CannotSave _,
                     MountState.NoCatalogRow _,
+                    MountState.FileReplaced _,
                     MountState.Unanswered _ ->
                     shown;
         };
@@ -100,7 +116,8 @@ public record FailedReloads(
                 unanswered,
                 doubts.stream().filter(f -> !mounts.test(f.mount())).toList(),
                 unread,
-                unreadNote);
+                unreadNote,
+                restarted);
     }
 
     /// Says that the last reload of one mount failed, where, when and with which words.

@@ -13,8 +13,8 @@ public final class MissedVersion {
     /// Says what helps, in a sentence.
     public static String cure(List<String> standbys) {
         return (standbys.size() == 1
-                        ? "%s lacks a change of version. If that stays so, restart and unseal it first, while all other nodes run."
-                        : "%s lack a change of version. If that stays so, restart and unseal each of them first, while all other nodes run.")
+                        ? "%s lacks a change. If that stays so, restart and unseal it first, while all other nodes run."
+                        : "%s lack a change. If that stays so, restart and unseal each of them first, while all other nodes run.")
                 .formatted(NodeReports.joined(standbys));
     }
 }

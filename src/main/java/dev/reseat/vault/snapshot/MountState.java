@@ -29,6 +29,9 @@ public sealed interface MountState {
     /// Its next start will fail.
     record NoCatalogRow(String why) implements MountState {}
 
+    /// It works, but its next start will probably fail. See [ReplacedFiles].
+    record FileReplaced(String why) implements MountState {}
+
     /// The state can't be determined.
     record Unknown(String why) implements MountState {}
 
@@ -73,7 +76,7 @@ public sealed interface MountState {
     /// It responds, but every write to it fails ([Probe.CannotSave]). No reload helps.
     record CannotSave(String why) implements MountState {}
 
-    /// The active node runs what it should, but other nodes run something else.
+    /// The active node runs what it should, but other nodes run something else, or have it at another path.
     ///
     /// @param nodes their names
     record Differs(List<String> nodes, String why) implements MountState {}

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Adds to a mount's state what single nodes report about it. The mount table shows the active node only.
 final class NodeStates {
@@ -30,12 +31,14 @@ final class NodeStates {
     private final ServerTraits traits;
     private final boolean spared;
     private final Balancing balancing;
+    private final MissedMoves moves;
 
     NodeStates(ClusterSnapshot snapshot) {
         this.traits = snapshot.traits();
         this.hosts = snapshot.external().hosts();
         this.spared = spared(snapshot);
         this.balancing = Balancing.of(snapshot);
+        this.moves = snapshot.external().missedMoves();
         snapshot.nodes()
                 .known()
                 .orElse(List.of())
@@ -69,12 +72,12 @@ final class NodeStates {
     Map<MountLocation, Unanswered> unanswered() {
         Map<MountLocation, Unanswered> found = new HashMap<>();
         rows.forEach((mount, reported) ->
-                unanswered(reported).ifPresent(state -> found.put(mount, state)));
+                unanswered(mount, reported).ifPresent(state -> found.put(mount, state)));
         return found;
     }
 
     /// Only an answer counts as healthy. Each node that runs plugins needs a row, and each row a probe with a clear answer.
-    private Optional<Unanswered> unanswered(List<Row> reported) {
+    private Optional<Unanswered> unanswered(MountLocation mount, List<Row> reported) {
         Map<String, String> reasons = new LinkedHashMap<>();
         List<Row> open = where(reported, r -> !r.unanswered().isEmpty());
         open.forEach(r -> reasons.put(name(r), r.unanswered()));
@@ -83,6 +86,7 @@ final class NodeStates {
                     host.name(),
                     host.unread().isEmpty() ? "the node hasn’t listed it yet" : host.unread());
         }
+        moves.of(mount).forEach(reasons::remove);
         return reasons.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
@@ -101,22 +105,27 @@ final class NodeStates {
 
     /// @param own its state according to the mount table
     MountState of(Mount mount, Namespace namespace, MountState own) {
-        List<Row> reported =
-                rows.getOrDefault(new MountLocation(namespace, mount.path()), List.of());
+        MountLocation location = new MountLocation(namespace, mount.path());
+        List<Row> reported = rows.getOrDefault(location, List.of());
         MountState found = found(mount, reported, own);
         if (!mount.external() || !(found instanceof MountState.InOrder)) {
             return found;
         }
-        return spared
-                ? new Unanswered(
-                        List.of(), true, "each probe would take one of the token’s limited uses")
-                : unanswered(reported).map(MountState.class::cast).orElse(found);
+        if (spared) {
+            return new Unanswered(
+                    List.of(), true, "each probe would take one of the token’s limited uses");
+        }
+        return moves.sentence(location)
+                .<MountState>map(why -> new MountState.Differs(moves.of(location), why))
+                .or(() -> unanswered(location, reported))
+                .orElse(found);
     }
 
-    /// Names the standbys that have missed the version of a mount. Lists that are older than the mount table don't count.
+    /// Names the standbys that have missed the version or the path of a mount. Lists that are older than the mount table don't count.
     List<String> missedBy(Mount mount, Namespace namespace) {
-        return missedBy(
-                mount, rows.getOrDefault(new MountLocation(namespace, mount.path()), List.of()));
+        MountLocation location = new MountLocation(namespace, mount.path());
+        List<String> version = missedBy(mount, rows.getOrDefault(location, List.of()));
+        return Stream.concat(version.stream(), moves.of(location).stream()).toList();
     }
 
     private List<String> missedBy(Mount mount, List<Row> reported) {

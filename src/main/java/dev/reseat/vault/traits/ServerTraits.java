@@ -166,10 +166,19 @@ public record ServerTraits(
         return standbys == Standbys.ANSWER_FOR_THEMSELVES && !hazards.localSpreads();
     }
 
-    /// Returns true if a standby crashes at a write to a mount that is down there (OpenBao from 2.7.2). A global reload of a bad
-    /// plugin can then stop the cluster, so these servers are reloaded node by node, the active one first.
+    /// Returns true if a failed reload leaves a mount down on a standby, so that a write crashes it (OpenBao from 2.7.2). A global reload
+    /// of a bad plugin can then stop the cluster, so these servers are reloaded node by node, the active one first.
     public boolean standbysCanCrash() {
         return offersNodeByNode() && globalScope == GlobalScope.EVERY_NODE;
+    }
+
+    /// Returns true if a write to a mount can crash a standby on which that is down. Before OpenBao 2.7, that is known only for a mount
+    /// that couldn't start with its node (observed with 2.6.2).
+    ///
+    /// @param noBackend true if the standby says that the mount has no backend
+    public boolean writeCrashesStandby(boolean noBackend) {
+        return hazards.failureRestartsNode()
+                || (noBackend && standbys == Standbys.ANSWER_FOR_THEMSELVES);
     }
 
     /// Returns a copy for a server whose standbys behave differently than its version suggests, for example with

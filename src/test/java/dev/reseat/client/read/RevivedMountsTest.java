@@ -2,6 +2,7 @@ package dev.reseat.client.read;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.client.PlayedCluster;
 import dev.reseat.vault.Cluster;
@@ -65,6 +66,25 @@ class RevivedMountsTest {
 
         assertEquals(new Probe.CannotSave(), probe(vault, 200, HELP));
         assertEquals(new Probe.CannotSave(), probe(vault, 200, HELP));
+    }
+
+    /// A former leader of OpenBao 2.6.2 has no `active_time`.
+    @Test
+    void theMarkEndsWhenThatNodeItselfAnswersAsAStandby() {
+        Cluster bao = played.cluster(Namespace.ROOT, Product.OPENBAO, "2.6.2");
+        played.answer(
+                "sys/ha-status", PlayedCluster.nodes(PlayedCluster.node("one", bao.entry(), true)));
+        PlayedCluster.health(played.server(), false);
+        Cluster unlisted = played.cluster(Namespace.ROOT, Product.OPENBAO, "2.6.2");
+        assertTrue(bao.readNodes().known().isPresent());
+        List.of(bao, unlisted).forEach(cluster -> probe(cluster, 404, NIL));
+        assertEquals(new Probe.CannotSave(), probe(bao, 200, HELP));
+
+        played.answer("sys/leader", "{\"is_self\":false}");
+        PlayedCluster.health(played.server(), true);
+        assertEquals(new Probe.Serves(), probe(bao, 200, HELP));
+        // Any node may answer at an address that no list has confirmed.
+        assertEquals(new Probe.CannotSave(), probe(unlisted, 200, HELP));
     }
 
     /// Otherwise the next reload would be called verified, though each write fails.

@@ -140,7 +140,7 @@ public record BoardMount(
                 || assessed.down()
                 || assessed.failed()
                 || (assessed.state() instanceof MountState.Unanswered silent && silent.everywhere())
-                || assessed.state() instanceof MountState.NoCatalogRow
+                || assessed.cannotStartAgain()
                 || assessed.state() instanceof MountState.CannotSave;
     }
 

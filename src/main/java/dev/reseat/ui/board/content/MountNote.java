@@ -79,7 +79,8 @@ public record MountNote(@Nullable Glyph glyph, BadgeText badge) {
                     case MountState.Down _,
                             MountState.CannotSave _,
                             MountState.LastReloadFailed _,
-                            MountState.NoCatalogRow _ ->
+                            MountState.NoCatalogRow _,
+                            MountState.FileReplaced _ ->
                             Glyph.BROKEN;
                     case MountState.NeedsReload _, MountState.Differs _ -> Glyph.DUE;
                     case MountState.Unknown _,

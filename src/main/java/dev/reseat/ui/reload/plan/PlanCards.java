@@ -114,6 +114,21 @@ public final class PlanCards {
                         .with(move));
     }
 
+    /// Returns the other harm that the user would have to override. Empty if there is none.
+    static Optional<Card> harm(ReloadPlan plan) {
+        List<Check.Code> elsewhere =
+                List.of(Check.Code.FAILS_ON_NODE, Check.Code.NEIGHBOR_CANNOT_START);
+        List<Check> harm =
+                plan.checks().stream()
+                        .filter(c -> c.fails() && !elsewhere.contains(c.code()))
+                        .toList();
+        return harm.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Card.framed("reload-harm", Tone.DANGER, "")
+                                .with(lines(harm, c -> new TextLine(TextLine.Mark.BAD, c.text()))));
+    }
+
     /// @param rights checks for rights that the token lacks
     static Card denied(List<Check> rights) {
         return Card.framed("reload-denied", Tone.ATTENTION, rights.getFirst().text())

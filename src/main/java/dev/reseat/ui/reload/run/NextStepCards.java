@@ -264,7 +264,7 @@ final class NextStepCards {
                     move.without()
                             .map(c -> Messages.text("run.connections.without", c.name()))
                             .orElse(Messages.text("run.continue"));
-            case RETRY, HEAL, STEP_DOWN, DUE -> Messages.text("run.connections.retry");
+            case RETRY, HEAL, STEP_DOWN, DUE, MOVE -> Messages.text("run.connections.retry");
         };
     }
 
@@ -282,6 +282,7 @@ final class NextStepCards {
             case HEAL, DUE -> Messages.text("reload.next.heal", where(step));
             case RETRY -> Messages.text("reload.next.retry", where(step));
             case CONTINUE -> continues(step);
+            case MOVE -> Messages.text("reload.next.move", version(step), where(step));
             case GO_BACK ->
                     step.version() == null
                             ? Messages.text("reload.next.unpin", where(step))

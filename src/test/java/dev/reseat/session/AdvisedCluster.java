@@ -1,0 +1,117 @@
+package dev.reseat.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.FakeClock;
+import dev.reseat.fakes.FakePast;
+import dev.reseat.fakes.FakeRuns;
+import dev.reseat.fakes.LivingCluster;
+import dev.reseat.fakes.MemoryJournal;
+import dev.reseat.fakes.Plans;
+import dev.reseat.reload.Check;
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.SecretValues;
+import dev.reseat.reload.adviser.ManualStep;
+import dev.reseat.reload.adviser.MountAdvice;
+import dev.reseat.reload.adviser.NextSteps;
+import dev.reseat.reload.adviser.NextSteps.Offer;
+import dev.reseat.reload.execute.RunExecution;
+import dev.reseat.reload.execute.Runner;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.signin.Environment;
+import dev.reseat.vault.traits.ServerTraits;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Three fake nodes with a history. Each session is a new command.
+final class AdvisedCluster {
+    final LivingCluster cluster;
+    private final FakeClock clock = new FakeClock();
+    private final List<ReloadRun> runs = new ArrayList<>();
+    private final List<Journal.Stored> stored = new ArrayList<>();
+
+    AdvisedCluster(ServerTraits traits, int mounts) {
+        cluster = new LivingCluster(traits, mounts, clock).listingEachNode().datingNodes();
+    }
+
+    Session session() {
+        FakePast history = new FakePast();
+        stored.forEach(history::whole);
+        return Session.open(
+                Example.connection(
+                        cluster, "prod", Environment.STAGING, Plans.CONNECTION.address()),
+                FakeRuns.willing().after(runs).searching(history).asking(clock),
+                clock::now,
+                (_, _) -> Optional.empty());
+    }
+
+    List<Health.Concern> concerns() {
+        return new Health(session().read()).concerns();
+    }
+
+    /// Returns the advice of `status`, which must be for one group of mounts.
+    NextSteps advice() {
+        Session session = session();
+        List<MountAdvice> all = session.advice(session.read(), true);
+        assertEquals(1, all.size(), all::toString);
+        return all.getFirst().steps();
+    }
+
+    Offer recommended() {
+        return advice().recommended().orElseThrow();
+    }
+
+    ReloadPlan plan(Offer offer) {
+        return session().plan(ChoiceBuilder.of(offer.step(), Pace.CAREFUL));
+    }
+
+    /// Plans a reload of all mounts.
+    ///
+    /// @param nodes none for the active node, or for all if the scope is global
+    ReloadPlan plan(ReloadScope scope, @Nullable String version, String... nodes) {
+        List<MountPath> mounts = cluster.snapshot().mounts().stream().map(Mount::path).toList();
+        return session()
+                .plan(
+                        new ReloadChoice(
+                                new ReloadTarget.OfMounts(mounts),
+                                scope,
+                                Pace.CAREFUL,
+                                Stream.of(nodes).map(Example::address).toList(),
+                                version,
+                                version != null,
+                                ReloadChoice.Pinning.KEEP));
+    }
+
+    /// Sends a plan, whatever its checks say.
+    ReloadRun send(ReloadPlan plan) throws Exception {
+        MemoryJournal journal = new MemoryJournal();
+        RunExecution running =
+                new Runner(cluster, journal, clock, clock.threads())
+                        .start(plan, SecretValues.NONE, _ -> {});
+        running.awaitEnd();
+        runs.add(running.progress().run());
+        stored.addFirst(new Journal.Stored(plan, journal.events()));
+        clock.set(Duration.ofMinutes(1));
+        return runs.getLast();
+    }
+
+    static List<ManualStep.Kind> kinds(List<ManualStep> steps) {
+        return steps.stream().map(ManualStep::kind).toList();
+    }
+
+    static List<Check.Code> overrides(ReloadPlan plan) {
+        return Approval.risks(plan).stream().map(Check::code).toList();
+    }
+}
