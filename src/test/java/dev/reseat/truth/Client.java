@@ -5,6 +5,7 @@ import dev.reseat.servers.ServerApi;
 import dev.reseat.servers.ServerNode;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -23,11 +24,14 @@ final class Client implements AutoCloseable {
 
     /// Begins if the scenario has a client. The mount that faults hit gets the most requests.
     Client(RaftCluster cluster, Scenario scenario) {
+        this(cluster, scenario.hasClient() ? scenario.mounts() : List.of(), scenario.first());
+    }
+
+    /// @param busiest gets the most requests
+    Client(RaftCluster cluster, List<LabMount> mounts, LabMount busiest) {
         this.cluster = cluster;
-        if (scenario.hasClient()) {
-            for (LabMount mount : scenario.mounts()) {
-                threads.execute(() -> use(mount, mount.equals(scenario.first()) ? OFTEN : SELDOM));
-            }
+        for (LabMount mount : mounts) {
+            threads.execute(() -> use(mount, mount.equals(busiest) ? OFTEN : SELDOM));
         }
     }
 

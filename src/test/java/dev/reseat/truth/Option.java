@@ -9,5 +9,7 @@ enum Option {
     /// Reseat reads the nodes' logs, and only those can verify the restarts.
     LOGS,
     /// Standbys forward plain requests.
-    LISTENERS
+    LISTENERS,
+    /// Each seed is an [Upgrade], in place of its scenario.
+    UPGRADES
 }

@@ -27,7 +27,7 @@ public final class Proof {
                 || options.size() < named.size()
                 || options.containsAll(Set.of(Option.FIVE, Option.FORWARDS))) {
             throw new IllegalArgumentException(
-                    "say version, first seed, last seed: 2.7.2 1 100 [five | forwards] [logs] [listeners]");
+                    "say version, first seed, last seed: 2.7.2 1 100 [five | forwards] [logs] [listeners] [upgrades]");
         }
         Report.writeAgain();
         long[] seeds =
@@ -52,6 +52,10 @@ public final class Proof {
         Summary summary = new Summary();
         try (Laboratory laboratory = Laboratory.start(version, options)) {
             for (long seed : seeds) {
+                if (options.contains(Option.UPGRADES)) {
+                    UpgradeRound.play(laboratory, Upgrade.of(seed), summary);
+                    continue;
+                }
                 laboratory.moveTo(Distance.of(seed));
                 Scenario scenario = Scenario.of(seed, laboratory.product());
                 play(laboratory, logs ? scenario.unchanged() : scenario, summary);

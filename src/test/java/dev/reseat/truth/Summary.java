@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /// The outcomes of many runs, and the figures that show what they have covered.
 final class Summary {
     private final Tally runs = new Tally("runs");
-    private final Tally rounds = new Tally("rounds with connections or builtins");
+    private final Tally rounds = new Tally("rounds with connections, builtins or upgrades");
     private final List<Played> played = new ArrayList<>();
     private final List<ReloadRun> builtins = new ArrayList<>();
 
@@ -24,9 +24,13 @@ final class Summary {
         return runs;
     }
 
-    /// Counts a [ConnectionRound] or a [BuiltinRound], and prints its lines.
+    /// Counts a [ConnectionRound], [BuiltinRound] or [UpgradeRound], and prints its lines.
     void addRound(long seed, List<String> problems, String lines) {
-        rounds.add(seed, new Judgement(problems, Set.of()), lines);
+        addRound(seed, new Judgement(problems, Set.of()), lines);
+    }
+
+    void addRound(long seed, Judgement judgement, String lines) {
+        rounds.add(seed, judgement, lines);
         System.out.println(lines);
     }
 
@@ -47,7 +51,8 @@ final class Summary {
     }
 
     boolean passes() {
-        return with(Outcome.WRONG).isEmpty() && !runs.with(Outcome.RIGHT).isEmpty();
+        return with(Outcome.WRONG).isEmpty()
+                && !(runs.lines().isEmpty() ? rounds : runs).with(Outcome.RIGHT).isEmpty();
     }
 
     @Override
