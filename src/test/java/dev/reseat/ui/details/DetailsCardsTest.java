@@ -178,6 +178,7 @@ class DetailsCardsTest extends DetailsSetup {
                         "details-nodes"));
     }
 
+    /// One node is out of reach, so the reload is global, and the standbys can't go first.
     @Test
     void aMountThatIsDownEverywhereIsReloadedEverywhere() {
         assertEquals(
@@ -186,7 +187,9 @@ class DetailsCardsTest extends DetailsSetup {
                 The server reports this error.
                 out of order
                 Remove what has made auth/corp-ci/ fail. The server log may say more.
-                ! Reload this mount…\
+                A write can crash bao-1, bao-2, bao-3 once the active node stores it, because auth/corp-ci/ is down there too. \
+                Pause the clients that write to auth/corp-ci/, until it responds on all nodes.
+                - Reload this mount…\
                 """,
                 first(downEverywhere("auth/corp-ci/"), CORP_CI));
     }
@@ -205,7 +208,9 @@ class DetailsCardsTest extends DetailsSetup {
                 The server reports this error.
                 out of order
                 Remove what has made auth/corp/ fail. The server log may say more.
-                ! Reload this mount…
+                A write can crash bao-1, bao-2, bao-3 once the active node stores it, because auth/corp/ is down there too. \
+                Pause the clients that write to auth/corp/, until it responds on all nodes.
+                - Reload this mount…
                 - Go back to v0.9.1…\
                 """,
                 said(model.cards().getFirst()));
