@@ -293,9 +293,10 @@ sealed interface Objection {
 
     /// Reseat can't read the mounts, or the cluster lacks a node or a leader. The situation names the manual steps.
     record ClusterComesFirst(boolean leavesOffer) implements Objection {
+        /// A step that a stopped node rules out must not hold the way back, which has its own objection.
         @Override
         public Holds holds() {
-            return Holds.EVERYTHING;
+            return leavesOffer ? Holds.EVERYTHING : Holds.THE_MOVE;
         }
     }
 
