@@ -9,6 +9,7 @@ import dev.reseat.vault.snapshot.Node;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +34,14 @@ final class NodeListTrust {
     ///
     /// @param stamp its beginning by that node's clock; null if the node doesn't tell
     /// @param trustedFrom by this computer's clock
+    /// @param longestWait the time from its first answer until then
     /// @param list when the list was read for which the node was asked
-    private record Lead(String node, @Nullable Instant stamp, Instant trustedFrom, Instant list) {}
+    private record Lead(
+            String node,
+            @Nullable Instant stamp,
+            Instant trustedFrom,
+            Duration longestWait,
+            Instant list) {}
 
     NodeListTrust(Cluster cluster, InstantSource clock) {
         this.cluster = cluster;
@@ -67,14 +74,8 @@ final class NodeListTrust {
         Part<ServerTime> answer = cluster.readLead(active.asked());
         Optional<ServerTime> told = answer.known();
         Instant stamp = told.map(ServerTime::stamp).orElse(null);
-        Instant from = clock.instant().plus(SETTLED);
-        Instant longLead =
-                clock.instant()
-                        .minus(told.map(ServerTime::age).orElse(Duration.ZERO))
-                        .plus(LONG_LEAD);
-        if (longLead.isBefore(from)) {
-            from = longLead;
-        }
+        Duration wait = waitAfter(told.map(ServerTime::age).orElse(Duration.ZERO), now);
+        Instant from = clock.instant().plus(wait);
         if (answer instanceof Part.Unreadable<ServerTime>(VaultFailure.NotOffered _)) {
             from = Instant.MIN;
         }
@@ -84,8 +85,18 @@ final class NodeListTrust {
                         && (stamp == null || stamp.equals(before.stamp()));
         if (before != null && same && before.trustedFrom().isBefore(from)) {
             from = before.trustedFrom();
+            wait = before.longestWait();
         }
-        lead = new Lead(active.name(), stamp, from, listed(now));
+        lead = new Lead(active.name(), stamp, from, wait, listed(now));
+    }
+
+    /// Standbys retry less often the longer a takeover lasts. After one of 52 s, none was listed 15 s later (OpenBao 2.7.2). So a node that
+    /// lists no standby gets a wait that grows with its age. Negative after a long lead.
+    private static Duration waitAfter(Duration age, ClusterSnapshot now) {
+        boolean alone = now.nodes().known().orElseThrow().size() == 1;
+        Duration retry = alone ? age.multipliedBy(3).dividedBy(4) : Duration.ZERO;
+        return Collections.min(
+                List.of(Collections.max(List.of(SETTLED, retry)), LONG_LEAD.minus(age)));
     }
 
     private static Instant listed(ClusterSnapshot now) {
@@ -109,18 +120,18 @@ final class NodeListTrust {
                                 .formatted(
                                         l.node(),
                                         l.stamp() == null ? "may have" : "has",
-                                        SETTLED.toSeconds()));
+                                        Math.max(1, l.longestWait().toSeconds())));
     }
 
     /// Returns the time until a new list would be trusted.
     Duration remaining(ClusterSnapshot now) {
-        Duration left =
-                tooYoung(now)
-                        .map(l -> Duration.between(clock.instant(), l.trustedFrom()))
-                        .orElse(Duration.ZERO);
-        if (left.isNegative()) {
-            return Duration.ZERO;
-        }
-        return left.compareTo(SETTLED) > 0 ? SETTLED : left;
+        return tooYoung(now)
+                .map(l ->
+                        Collections.min(
+                                List.of(
+                                        Duration.between(clock.instant(), l.trustedFrom()),
+                                        l.longestWait())))
+                .filter(Duration::isPositive)
+                .orElse(Duration.ZERO);
     }
 }

@@ -102,6 +102,17 @@ class AfterFailoverTest {
     }
 
     @Test
+    void aNodeThatListsNoStandbyAfterASlowTakeoverGetsALongerWait() {
+
+        leadsSince(Example.START.minusSeconds(52));
+        cluster.unlist("bao-1");
+        clock.after(Duration.ofSeconds(25), () -> cluster.bringBack("bao-1"));
+        assertEquals(Optional.empty(), session.awaitNodes(said::add));
+        assertEquals(Duration.ofSeconds(39), clock.elapsed());
+        assertEquals(3, session.plan(usual()).nodes().size());
+    }
+
+    @Test
     void aListWithoutAnyStandbyDoesNotMakeGlobalTheDefault() {
         cluster.unlist("bao-1");
         clock.after(Duration.ofSeconds(4), () -> cluster.bringBack("bao-1"));
