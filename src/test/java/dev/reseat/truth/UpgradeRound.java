@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
@@ -41,6 +42,9 @@ final class UpgradeRound {
     private final StringBuilder printed = new StringBuilder();
     private final Set<Limit> limits = EnumSet.noneOf(Limit.class);
     private boolean placed;
+
+    /// True if a manual step has asked for a last reload of a plugin that migrates.
+    private boolean owesReload;
 
     private UpgradeRound(Laboratory laboratory, Upgrade upgrade) {
         this.laboratory = laboratory;
@@ -147,6 +151,23 @@ final class UpgradeRound {
             Optional<JsonNode> next =
                     afterRun.filter(_ -> !upgrade.byStatus())
                             .or(() -> recommended(status.result()));
+            if (status.passes() && owesReload) {
+                owesReload = false;
+                String all =
+                        mounts.stream().map(LabMount::location).collect(Collectors.joining(","));
+                take(
+                        "the last reload",
+                        List.of(
+                                "reload",
+                                "--mount",
+                                all,
+                                "--scope",
+                                "node-by-node",
+                                "--address",
+                                laboratory.asked(cluster.active())),
+                        false);
+                continue;
+            }
             if (status.passes()) {
                 return;
             }
@@ -182,6 +203,9 @@ final class UpgradeRound {
     }
 
     private void byHand(JsonNode act, Client client) {
+        owesReload |=
+                upgrade.migrates()
+                        && act.path("text").asString().contains("If the plugin migrates");
         switch (act.path("kind").asString()) {
             case "CHECK_FILES", "REMOVE_CAUSE" -> {
                 if (!placed) {
@@ -238,7 +262,9 @@ final class UpgradeRound {
                                 Status.COMMAND,
                                 laboratory.command(
                                         folder, "", cluster.rootToken(), Status.COMMAND)));
-        if (status.passes() && !isUpgraded(truth)) {
+        if (status.passes() && !isUpgraded(truth) && owesReload) {
+            limits.add(Limit.SERVER_HIDES_INITIALISATION);
+        } else if (status.passes() && !isUpgraded(truth)) {
             problems.add("the status is green: " + truth.all());
         }
         boolean dead = truth.all().values().stream().anyMatch(State::dead);

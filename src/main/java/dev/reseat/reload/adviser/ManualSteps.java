@@ -88,7 +88,7 @@ record ManualSteps(Situation s) {
         String migration =
                 s.traits().standbysCanCrash()
                         ? ""
-                        : " If the plugin migrates its data as it starts, reload it there once it works on the active node.";
+                        : " If the plugin migrates its data as it starts, reload it node by node once all else is done.";
         return withAllNodes(
                 restart.formatted(NodeReports.joined(standbys))
                         + " If a mount stays down there, the server log names the cause."
