@@ -22,8 +22,8 @@ import org.commonmark.node.Text;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
 
-/// Renders `src/docs` as HTML with its images: `Manual.java FOLDER`. Run it in the project's top folder. The order of the pages
-/// comes from the README's table.
+/// Renders the user's pages of `src/docs` as HTML with their images: `Manual.java FOLDER`. Run it in the project's top folder. The
+/// README's table names the pages and their order.
 final class Manual {
     private static final Path PAGES = Path.of("src/docs");
     private static final Pattern LISTED = Pattern.compile("\\| \\[([^]]+)]\\(src/docs/([\\w-]+)\\.md\\)");

@@ -29,6 +29,33 @@ import org.junit.jupiter.api.Test;
 /// The pages of the manual agree with the program and with each other.
 class ManualTest {
     private static final Path PAGES = Path.of("src/docs");
+    private static final List<String> FOR_DEVELOPERS =
+            List.of("architecture.md", "contributing.md");
+
+    /// Maven writes this folder before it compiles.
+    private static final Path RENDERED = Path.of("target/manual");
+
+    /// The pages that released programs and man pages open, and the links of released changelogs and security notes.
+    private static final List<String> RELEASED_LINKS =
+            List.of(
+                    "guide.html",
+                    "automation.html",
+                    "CHANGELOG.html",
+                    "connecting.html#agents-and-proxies-of-the-server",
+                    "connecting.html#if-clocks-differ",
+                    "connecting.html#kubernetes",
+                    "connecting.html#rate-limits",
+                    "connecting.html#ssh",
+                    "connecting.html#work-through-a-load-balancer",
+                    "deployment.html#verify-a-download",
+                    "failures.html#the-other-mount-cant-start-again",
+                    "performance.html#over-a-vpn",
+                    "performance.html#reloads",
+                    "permissions.html#see-more",
+                    "reference.html#the-side-panel",
+                    "results.html#what-you-can-do-next",
+                    "servers.html#node-by-node",
+                    "servers.html#reports-on-a-global-reload");
 
     private static String read(Path page) {
         try {
@@ -52,14 +79,33 @@ class ManualTest {
                 .toList();
     }
 
+    private static List<Path> renderedPages() throws IOException {
+        try (Stream<Path> all = Files.list(RENDERED)) {
+            return all.filter(p -> p.toString().endsWith(".html")).sorted().toList();
+        }
+    }
+
+    private static List<String> names(List<Path> files) {
+        return files.stream().map(file -> file.getFileName().toString()).sorted().toList();
+    }
+
     @Test
-    void theReadmeListsEveryPage() throws IOException {
+    void theReadmeAndTheProgramHaveEveryPageForUsers() throws IOException {
+        String readme = read(Path.of("README.md"));
+        List<String> forUsers =
+                names(pages()).stream().filter(page -> !FOR_DEVELOPERS.contains(page)).toList();
+
         assertEquals(
-                pages().stream().map(page -> "src/docs/" + page.getFileName()).sorted().toList(),
-                found("\\| \\[[^]]+]\\((src/docs/[\\w-]+\\.md)\\)", read(Path.of("README.md")))
-                        .stream()
+                forUsers,
+                found("\\| \\[[^]]+]\\(src/docs/([\\w-]+\\.md)\\)", readme).stream()
                         .sorted()
                         .toList());
+        assertEquals(
+                forUsers.stream().map(page -> page.replace(".md", ".html")).toList(),
+                names(renderedPages()));
+        for (String page : FOR_DEVELOPERS) {
+            assertTrue(readme.contains("](src/docs/" + page + ")"), page);
+        }
     }
 
     @Test
@@ -69,6 +115,7 @@ class ManualTest {
         all.add(Path.of("README.md"));
         all.add(Path.of(".github/CONTRIBUTING.md"));
         all.add(Path.of(".github/SECURITY.md"));
+        all.add(Path.of("src/test/java/dev/reseat/bench/README.md"));
         for (Path page : all) {
             for (String link : found("]\\(([^)\\s]+)\\)", read(page))) {
                 if (!link.contains("://") && !leads(page, link)) {
@@ -76,17 +123,37 @@ class ManualTest {
                 }
             }
         }
+        for (Path page : renderedPages()) {
+            for (String link : found(" (?:href|src)=\"([^\"]+)\"", read(page))) {
+                // A package has no file of the repository beside the manual's folder.
+                if (!link.contains("://") && (link.contains("/") || !leads(page, link))) {
+                    lost.add(page + ": " + link);
+                }
+            }
+        }
         assertEquals(List.of(), lost);
+    }
+
+    @Test
+    void theLinksOfEarlierReleasesStillLeadSomewhere() {
+        Path first = RENDERED.resolve("guide.html");
+
+        assertEquals(
+                List.of(), RELEASED_LINKS.stream().filter(link -> !leads(first, link)).toList());
     }
 
     private static boolean leads(Path page, String link) {
         String[] parts = link.split("#", 2);
         Path to = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
-        return Files.exists(to) && (parts.length == 1 || anchors(read(to)).contains(parts[1]));
+        return Files.exists(to) && (parts.length == 1 || anchors(to).contains(parts[1]));
     }
 
-    /// The names that GitHub gives to headings.
-    private static List<String> anchors(String text) {
+    /// Returns the IDs of a rendered page, or the names that GitHub gives to headings.
+    private static List<String> anchors(Path page) {
+        String text = read(page);
+        if (page.toString().endsWith(".html")) {
+            return found(" id=\"([^\"]+)\"", text);
+        }
         return found("(?m)^#+ (.*)$", text).stream()
                 .map(h -> h.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-'))
                 .toList();
@@ -98,7 +165,7 @@ class ManualTest {
         try (Stream<Path> all = Files.walk(Path.of("src"))) {
             types = all.map(file -> file.getFileName().toString()).toList();
         }
-        for (String page : List.of("architecture.md", "contributing.md", "glossary.md")) {
+        for (String page : FOR_DEVELOPERS) {
             List<String> named = found("`([A-Z][a-z]\\w+)", read(PAGES.resolve(page)));
             assertTrue(named.size() > 10, named::toString);
             assertEquals(
