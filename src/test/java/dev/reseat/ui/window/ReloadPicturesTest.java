@@ -3,11 +3,13 @@ package dev.reseat.ui.window;
 import static dev.reseat.ui.window.fixtures.Gallery.picture;
 import static dev.reseat.ui.window.fixtures.Gallery.small;
 import static dev.reseat.ui.window.fixtures.SampleWindow.THREE;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.LargeCluster;
 import dev.reseat.fakes.SampleCluster;
+import dev.reseat.reload.Check;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.Cause;
 import dev.reseat.reload.state.ReloadRun;
@@ -275,27 +277,29 @@ class ReloadPicturesTest {
 
     @TestFactory
     Stream<DynamicTest> largeBoards() {
-        ClusterSnapshot large = LargeCluster.of(14_000);
+        ClusterSnapshot large = SampleCluster.reachable(LargeCluster.of(14_000));
         ClusterSnapshot some = SampleCluster.reachable(SampleCluster.large(300));
         return Stream.of(
                 picture(
                         "board-14000",
                         () -> SampleWindow.staging(large).go(Screen.BOARD),
-                        w -> {
-                            w.model
-                                    .board()
-                                    .settings()
-                                    .groupingProperty()
-                                    .set(Grouping.PATH.place());
-                            press(w, KeyCode.F8, KeyCode.F8, KeyCode.F8);
-                            w.model.board().select(MountFilter.DUE);
-                        },
+                        ReloadPicturesTest::ordinaryPlan,
                         "149 mounts"),
                 picture(
                         "board-300-run",
                         () -> SampleWindow.staging(some).go(Screen.BOARD),
                         w -> run(w.begin(all(some)).runs),
                         "2 of 325 mounts done"));
+    }
+
+    /// Selects the mounts that need a reload. The guide shows this picture, so its plan must be an ordinary one.
+    private static void ordinaryPlan(SampleWindow window) {
+        window.model.board().settings().groupingProperty().set(Grouping.PATH.place());
+        press(window, KeyCode.F8, KeyCode.F8, KeyCode.F8);
+        window.model.board().select(MountFilter.DUE);
+        assertTrue(
+                window.plan().checks().stream()
+                        .noneMatch(check -> check.code() == Check.Code.CLUSTER_MAY_STOP));
     }
 
     /// Two steps have ended with the same binary, the third is out and has failed on one node.
