@@ -222,6 +222,11 @@ public final class HttpCluster implements Cluster {
     }
 
     @Override
+    public void probeFirst(Set<MountLocation> mounts) {
+        caches.probeFirst(mounts);
+    }
+
+    @Override
     public void clearCaches() {
         caches = caches.forgotten(clock);
         connection.http().network().transport().retry();

@@ -34,12 +34,14 @@ import dev.reseat.vault.Cluster;
 import dev.reseat.vault.TestRead;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
 import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.traits.ServerTraits;
 import dev.reseat.wave.Wave;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -54,6 +56,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -180,17 +183,34 @@ public final class Session {
 
     /// Reads until every external mount has been probed at every node, because one reading probes only some. Blocks.
     public Assessment probeAll() {
+        return readUntilNone(now -> now.snapshot().external().unprobed());
+    }
+
+    /// Makes sure that the mounts of a draft have had their probes. Their order depends on where they are down. Blocks.
+    private Assessment probe(ReloadPlan draft) {
+        if (draft.traits().standbys() != ServerTraits.Standbys.ANSWER_FOR_THEMSELVES) {
+            return newest();
+        }
+        Set<MountLocation> mounts =
+                draft.mounts().stream().map(draft::locate).collect(Collectors.toSet());
+        connection.cluster().probeFirst(mounts);
+        return readUntilNone(now ->
+                now.snapshot().external().rows().stream()
+                        .filter(row -> row.unprobed() && mounts.contains(row.mount()))
+                        .count());
+    }
+
+    /// Gives up if a reading leaves as many open as the one before.
+    private Assessment readUntilNone(ToLongFunction<Assessment> countOpen) {
         Assessment now = newest();
-        int before = Integer.MAX_VALUE;
-        for (int open = unprobed(now); open > 0 && open < before; open = unprobed(now)) {
+        long before = Long.MAX_VALUE;
+        for (long open = countOpen.applyAsLong(now);
+                open > 0 && open < before;
+                open = countOpen.applyAsLong(now)) {
             before = open;
             now = read();
         }
         return now;
-    }
-
-    private static int unprobed(Assessment now) {
-        return now.snapshot().external().unprobed();
     }
 
     /// Finds the failed reloads that stand, for a caller that refreshes by itself. Blocks.
@@ -299,7 +319,8 @@ public final class Session {
                 return unsettled(draft(newest(), choice), moved.map(Refusal::why).orElse(joined));
             }
         }
-        Assessment now = newest();
+        boolean allProbed = newest().snapshot().external().unprobed() == 0;
+        Assessment now = allProbed ? newest() : probe(draft(newest(), choice));
         // Another Reseat process may have recorded a failure since the snapshot.
         failures.update(now.snapshot());
         ReloadPlan draft = draft(now, choice);

@@ -18,6 +18,7 @@ import dev.reseat.vault.answer.ServerTime;
 import dev.reseat.vault.answer.TestResult;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginProgram;
 import dev.reseat.vault.plugins.PluginType;
@@ -83,6 +84,9 @@ public interface Cluster extends AutoCloseable {
 
     /// Lets [#read] leave out what only a plan needs, in all namespaces. On at first.
     default void readForPlans(boolean wanted) {}
+
+    /// Lets [#read] begin with these mounts, if it can't probe all that wait for a probe.
+    default void probeFirst(Set<MountLocation> mounts) {}
 
     /// Clears data cached between full reads, such as the configuration of database connections. The next read requests all
     /// of it, and starts a tunnel again whose login has failed. Doesn't block.

@@ -72,7 +72,7 @@ final class AnsweringCluster implements AutoCloseable {
                         + ", \"db/\": {\"type\": \"database\", \"running_plugin_version\": \"v2.7.2+builtin\"}");
     }
 
-    private static String mount(String path, String setTo, String running) {
+    static String mount(String path, String setTo, String running) {
         return """
         "%s": {"type": "docs", "plugin_version": "%s", "running_plugin_version": "%3$s", "running_sha256": "%3$s"}
         """

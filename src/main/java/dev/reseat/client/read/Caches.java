@@ -2,6 +2,7 @@ package dev.reseat.client.read;
 
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.EntrySource;
+import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.Plugin;
 import java.time.InstantSource;
 import java.util.Map;
@@ -43,6 +44,10 @@ public record Caches(
     /// Returns caches with which everything is read again.
     public Caches forgotten(InstantSource clock) {
         return new Caches(clock, probes.again(), arguments, sources);
+    }
+
+    public void probeFirst(Set<MountLocation> mounts) {
+        probes.takeFirst(mounts);
     }
 
     /// Forgets rows that have left the catalog, because one that returns may have another source.

@@ -44,6 +44,7 @@ final class MountProbes {
 
     private final InstantSource clock;
     private final Map<Place, Result> results = new ConcurrentHashMap<>();
+    private volatile Set<MountLocation> first = Set.of();
     private long refreshes;
 
     MountProbes(InstantSource clock) {
@@ -56,6 +57,11 @@ final class MountProbes {
         results.forEach(
                 (at, known) -> again.results.put(at, new Result(known.listed(), known.row(), 0)));
         return again;
+    }
+
+    /// Gives these mounts their turn before all others that wait for a probe.
+    void takeFirst(Set<MountLocation> mounts) {
+        first = Set.copyOf(mounts);
     }
 
     /// @param running null if it is as listed, or could not be read
@@ -107,7 +113,7 @@ final class MountProbes {
     }
 
     private Row newest(Row row) {
-        return current(row).orElseGet(() -> row.withUnanswered("no probe has been sent yet"));
+        return current(row).orElseGet(row::withoutProbe);
     }
 
     /// Returns the result about the build that is listed now.
@@ -136,7 +142,8 @@ final class MountProbes {
             }
         }
         due.sort(
-                Comparator.comparing((Row row) -> newest(row).down().isEmpty())
+                Comparator.comparing((Row row) -> !first.contains(row.mount()))
+                        .thenComparing(row -> newest(row).down().isEmpty())
                         .thenComparing(Row::mount));
         addOldest(suspicious, SUSPICIOUS, due);
         addOldest(rest, USUAL, due);

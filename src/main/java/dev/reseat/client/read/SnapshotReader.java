@@ -27,9 +27,12 @@ import dev.reseat.vault.traits.ServerVersion;
 import dev.reseat.vault.traits.TraitsTable;
 import dev.reseat.wave.Lanes;
 import dev.reseat.wave.Wave;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -37,6 +40,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads all parts of a snapshot in parallel. Corrects the traits if the server behaves differently than its version
@@ -50,7 +54,7 @@ public record SnapshotReader(
         NodesReader nodes,
         RevivedMounts revived,
         boolean forPlans) {
-    /// Maximum number of programs to ask about in one refresh.
+    /// Maximum number of programs to ask about in one refresh, apart from those that decide the state of a mount.
     private static final int FILES = 20;
 
     /// Reads the cluster, and publishes each part as it arrives. Call [NodesReader#checkOwnCluster()] right before.
@@ -161,21 +165,63 @@ public record SnapshotReader(
                 external(snapshot).stream()
                         .map(m -> Capabilities.entry(m.path().type(), m.plugin()))
                         .collect(Collectors.toSet());
+        Set<Plugin> needed = mayShareFile(snapshot);
         Optional<Capabilities> rights = snapshot.rights().known();
         // Plugins without mounts here come last.
-        List<Plugin> asked =
+        List<Plugin> open =
                 externalRows(snapshot).stream()
                         .filter(p -> !caches.files().containsKey(p))
                         .filter(p -> mounted.contains(entry(p)) || rights.isPresent())
                         .filter(p -> rights.isEmpty() || mayReadEntry(rights.get(), p))
                         .sorted(Comparator.comparing(p -> !mounted.contains(entry(p))))
-                        .limit(FILES)
                         .toList();
+        List<Plugin> asked =
+                Stream.concat(open.stream().filter(needed::contains), open.stream().limit(FILES))
+                        .distinct()
+                        .toList();
+        AtomicReference<VaultFailure> missed = new AtomicReference<>();
         new Lanes()
-                .each(asked, row -> readEntry(row, active, caches, mounted.contains(entry(row))));
-        return asked.isEmpty()
-                ? snapshot
-                : snapshot.withCatalog(snapshot.catalog().map(caches::complete));
+                .each(
+                        asked,
+                        row ->
+                                readEntry(row, active, caches, mounted.contains(entry(row)))
+                                        .filter(why -> needed.contains(row) && isNoAnswer(why))
+                                        .ifPresent(missed::set));
+        if (asked.isEmpty()) {
+            return snapshot;
+        }
+        Part<Catalog> catalog = snapshot.catalog().map(caches::complete);
+        VaultFailure why = missed.get();
+        return snapshot.withCatalog(
+                why != null && catalog instanceof Part.Known<Catalog>(Catalog read, Instant at)
+                        ? new Part.Partial<>(read, at, why)
+                        : catalog);
+    }
+
+    /// Finds the rows that tell whether a mount can start again: its own and the higher versions, if there are any.
+    private static Set<Plugin> mayShareFile(ClusterSnapshot snapshot) {
+        Map<String, List<Plugin>> versions =
+                externalRows(snapshot).stream()
+                        .collect(Collectors.groupingBy(SnapshotReader::entry));
+        Set<Plugin> rows = new HashSet<>();
+        for (Plugin used : snapshot.programs()) {
+            List<Plugin> fromUsed =
+                    versions.getOrDefault(entry(used), List.of()).stream()
+                            .dropWhile(p -> !p.equals(used))
+                            .toList();
+            if (fromUsed.size() > 1) {
+                rows.addAll(fromUsed);
+            }
+        }
+        return rows;
+    }
+
+    /// Any other failure is a setting, which lasts on a healthy cluster.
+    private static boolean isNoAnswer(VaultFailure why) {
+        return why instanceof VaultFailure.TimedOut
+                || why instanceof VaultFailure.Unreachable
+                || why instanceof VaultFailure.RateLimited
+                || (why instanceof VaultFailure.NotVault other && other.status() >= 500);
     }
 
     private static boolean mayReadEntry(Capabilities rights, Plugin row) {
@@ -185,7 +231,9 @@ public record SnapshotReader(
     /// Caches an empty file name if the next refresh needn't ask again.
     ///
     /// @param mounted true to ask again for a file that is missing, because somebody may be copying it
-    private void readEntry(Plugin row, NodeAddress active, Caches caches, boolean mounted) {
+    /// @return why it couldn't be read
+    private Optional<VaultFailure> readEntry(
+            Plugin row, NodeAddress active, Caches caches, boolean mounted) {
         try {
             PluginProgram program =
                     ProgramReader.read(
@@ -197,12 +245,14 @@ public record SnapshotReader(
             caches.arguments().read(row, program);
             caches.sources().put(row, program.source());
             caches.files().put(row, program.command());
+            return Optional.empty();
         } catch (RequestFailedException e) {
             if (mounted
                     ? e.why() instanceof VaultFailure.Denied
                     : ProgramReader.withheld(e.why())) {
                 caches.files().put(row, "");
             }
+            return Optional.of(e.why());
         }
     }
 

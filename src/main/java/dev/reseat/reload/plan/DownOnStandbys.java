@@ -37,7 +37,7 @@ public final class DownOnStandbys {
     private final Assessment now;
     private final ServerTraits traits;
 
-    /// The standbys on which a mount is down, for each mount that the active node can't write to.
+    /// The standbys on which a mount is down, for each mount that the active node can't write to, or gives no clear answer about.
     private final Map<MountLocation, List<Node>> down = new TreeMap<>();
 
     public DownOnStandbys(Assessment now) {
@@ -49,7 +49,7 @@ public final class DownOnStandbys {
         }
         List<Row> rows =
                 now.snapshot().external().rows().stream()
-                        .filter(row -> isDown(row) || row.cannotSave())
+                        .filter(row -> isDown(row) || row.cannotSave() || isUnclear(row))
                         .toList();
         rows.stream()
                 .filter(row -> row.node().equals(active.asked()))
@@ -71,6 +71,11 @@ public final class DownOnStandbys {
         return !row.down().isEmpty()
                 && !Probe.Down.tainted(row.down())
                 && traits.writeCrashesStandby(Probe.Down.noBackend(row.down()));
+    }
+
+    /// A mount without a probe gets one before its plan is sent.
+    private static boolean isUnclear(Row row) {
+        return !row.unanswered().isEmpty() && !row.unprobed();
     }
 
     /// Finds the standbys that get the request for a mount before the active node.
@@ -213,7 +218,7 @@ public final class DownOnStandbys {
             found.warn(
                     RiskKind.CLUSTER_STOPS,
                     Code.WRITES_MAY_CRASH,
-                    "Reseat can’t see whether %s down on standbys too, which a write would crash. %s"
+                    "Reseat can’t see whether %s down on standbys, which a write would crash. %s"
                             .formatted(
                                     names(unseen) + (unseen.size() == 1 ? " is" : " are"),
                                     pause(unseen)));

@@ -78,6 +78,8 @@ public record ExternalMounts(
             boolean cannotSave,
             String unanswered,
             String setTo) {
+        private static final String UNPROBED = "no probe has been sent yet";
+
         public Row(
                 NodeAddress node,
                 MountLocation mount,
@@ -116,6 +118,15 @@ public record ExternalMounts(
 
         public Row withUnanswered(String why) {
             return new Row(node, mount, plugin, running, "", false, why, setTo);
+        }
+
+        public Row withoutProbe() {
+            return withUnanswered(UNPROBED);
+        }
+
+        /// Returns true if it hasn't had its turn.
+        public boolean unprobed() {
+            return unanswered.equals(UNPROBED);
         }
     }
 }

@@ -1,0 +1,109 @@
+package dev.reseat.client;
+
+import static dev.reseat.client.AnsweringCluster.data;
+import static dev.reseat.client.AnsweringCluster.error;
+import static dev.reseat.client.NamespaceServer.answer;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.FakeRuns;
+import dev.reseat.reload.Check;
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.ReloadTarget;
+import dev.reseat.session.Health;
+import dev.reseat.session.Health.Concern;
+import dev.reseat.session.Session;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.signin.Environment;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/// One reading asks only for some catalog entries and probes only some mounts. No rule of safety may depend on which.
+class LargeSiteTest {
+    private static final String ENTRY = " sys/plugins/catalog/secret/docs";
+
+    @AutoClose private final AnsweringCluster cluster = new AnsweringCluster();
+
+    private List<Concern> concerns() {
+        return new Health(cluster.read()).concerns();
+    }
+
+    @Test
+    void aReplacedFileIsFoundBehindManyOlderVersions() {
+        String rows =
+                Stream.concat(
+                                IntStream.range(0, 30).mapToObj(i -> "v0.1." + i),
+                                Stream.of("v1.0.0", "v2.0.0"))
+                        .map(v ->
+                                "{\"type\": \"secret\", \"name\": \"docs\", \"version\": \"%s\", \"sha256\": \"%1$s\"}"
+                                        .formatted(v))
+                        .collect(Collectors.joining(","));
+        cluster.one.put(" sys/plugins/catalog", data("\"detailed\": [" + rows + "]"));
+        cluster.one.put(ENTRY, data("\"command\": \"docs\""));
+
+        assertEquals(List.of(Concern.FILE_REPLACED), concerns());
+    }
+
+    @Test
+    void anEntryWithoutAnAnswerIsAConcernButOneThatIsDeniedIsNone() {
+        cluster.one.put(ENTRY, answer(502, "<html>Bad Gateway</html>"));
+        assertEquals(List.of(Concern.UNREAD), concerns());
+
+        cluster.one.deny(ENTRY);
+        assertEquals(List.of(), concerns());
+    }
+
+    private ReloadPlan reloadAtTheActiveNode(String path) {
+        try (HttpCluster signedIn = cluster.one.cluster()) {
+            Session session =
+                    Session.open(
+                            Example.connection(
+                                    signedIn, "prod", Environment.STAGING, cluster.one.address()),
+                            FakeRuns.willing(),
+                            InstantSource.system(),
+                            (_, _) -> Optional.empty());
+            return session.plan(
+                    new ReloadChoice(
+                            new ReloadTarget.OfMounts(List.of(new MountPath(path))),
+                            ReloadScope.LOCAL,
+                            Pace.CAREFUL));
+        }
+    }
+
+    @Test
+    void aPlanKnowsThatItsMountIsDownOnStandbysHoweverManyComeBeforeIt() {
+        List<String> paths = IntStream.range(100, 400).mapToObj(i -> "m" + i + "/").toList();
+        String table =
+                paths.stream()
+                        .map(path -> AnsweringCluster.mount(path, "v1.0.0", "v1.0.0"))
+                        .collect(Collectors.joining(","));
+        for (NamespaceServer node : cluster.nodes) {
+            node.put(" sys/mounts", data(table));
+            paths.forEach(path ->
+                    node.put(" " + path, error(404, "route entry found, but backend is nil.")));
+        }
+
+        assertTrue(reloadAtTheActiveNode("m399/").says(Check.Code.DOWN_ON_STANDBYS));
+        assertFalse(cluster.one.asked().contains(" m398/"), "other mounts keep their turn");
+    }
+
+    @Test
+    void aMountWithoutAClearAnswerMayBeDownEverywhere() {
+        assertFalse(reloadAtTheActiveNode("docs/").says(Check.Code.WRITES_MAY_CRASH));
+
+        cluster.nodes.forEach(node -> node.put(" docs/", error(400, "something new")));
+
+        assertTrue(reloadAtTheActiveNode("docs/").says(Check.Code.WRITES_MAY_CRASH));
+    }
+}
