@@ -50,6 +50,21 @@ class ReplacedFileTest {
     }
 
     @Test
+    void theOverrideStaysWhileTheMountWorksOnAnyNodeOfThePlan() {
+        site.cluster.bringBack("bao-2");
+        assertEquals(List.of(Check.Code.FILE_REPLACED), overrides(plainReload()));
+        assertEquals(List.of(), overrides(site.plan(ReloadScope.LOCAL, null, "bao-2")));
+    }
+
+    @Test
+    void aStepDownSaysThatTheMountsWouldGoDown() {
+        assertTrue(
+                site.session()
+                        .plan(ChoiceBuilder.of(new ReloadTarget.ActiveNode()))
+                        .says(Check.Code.SUCCESSOR_CANNOT_START));
+    }
+
+    @Test
     void aMountThatSharesTheProcessIsAtStakeTooAndCannotMoveAlongToItsOwnVersion() {
         Session session = site.session();
         ReloadPlan one =
@@ -109,6 +124,20 @@ class ReplacedFileTest {
         site.cluster.restoreOldProgram();
         site.send(plainReload());
         site.cluster.loseOldProgram(ALL);
+        assertEquals(NextStep.Kind.MOVE, site.recommended().kind());
+    }
+
+    /// The sum was registered before the image came.
+    @Test
+    void aMoveThatCameTooEarlyIsAdvisedAgainOnceTheFileIsReplaced() throws Exception {
+        site.cluster.restoreOldProgram();
+        site.cluster.with(Program.MISSING, ALL);
+        site.send(site.plan(ReloadScope.LOCAL, Plans.NEW.version(), ALL));
+        site.send(site.plan(ReloadScope.LOCAL, Plans.OLD.version(), ALL));
+        assertEquals(List.of(), site.concerns());
+
+        site.cluster.with(Program.WORKS, ALL).loseOldProgram(ALL);
+
         assertEquals(NextStep.Kind.MOVE, site.recommended().kind());
     }
 

@@ -13,6 +13,7 @@ import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.ReplacedFiles;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ public record FileChecks(Assessment now, Catalog catalog, ReloadPlan plan) {
                 .forEach((row, mounts) -> {
                     List<String> atStake =
                             mounts.stream()
-                                    .filter(m -> restartsWorking(m, row))
+                                    .filter(m -> restartsWorking(m, row, builds))
                                     .map(m -> m.path().value())
                                     .toList();
                     Optional<Plugin> higher = now.replaced().by(row);
@@ -78,10 +79,19 @@ public record FileChecks(Assessment now, Catalog catalog, ReloadPlan plan) {
         return started;
     }
 
-    /// A return to such a version is rehearsed instead, and a mount that is down has nothing to lose.
-    private boolean restartsWorking(PlannedMount mount, Plugin row) {
-        return row.build().equals(mount.before())
-                && now.mount(mount.path()).filter(Assessed::down).isEmpty();
+    /// A return to such a version is rehearsed instead, and a node on which the mount is down has nothing to lose.
+    private boolean restartsWorking(PlannedMount mount, Plugin row, NodeBuilds builds) {
+        return now.mount(mount.path()).stream()
+                .anyMatch(a ->
+                        plan.nodes().stream()
+                                .anyMatch(node ->
+                                        !isDown(a, node)
+                                                && row.build().equals(builds.at(node, a.mount()))));
+    }
+
+    private static boolean isDown(Assessed mount, PlannedNode node) {
+        return mount.state() instanceof MountState.Down down
+                && (down.everywhere() || down.nodes().contains(node.name()));
     }
 
     /// Returns a sentence for each other entry that expects another program in the file of this one. An entry without a sha256 starts

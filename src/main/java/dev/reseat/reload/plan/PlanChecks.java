@@ -14,14 +14,20 @@ import dev.reseat.reload.TokenUses;
 import dev.reseat.reload.advice.WayBack;
 import dev.reseat.reload.verdict.TestSentences;
 import dev.reseat.text.Plurals;
+import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.NextStart;
+import dev.reseat.vault.snapshot.ReplacedFiles;
 import dev.reseat.vault.snapshot.TokenFacts;
 import dev.reseat.vault.traits.ServerTraits;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -62,6 +68,7 @@ final class PlanChecks {
             case ReloadTarget.ActiveNode _ -> {
                 token();
                 new NodeChecks(snapshot, plan, found).stepDown();
+                mountsAfterStepDown();
                 new DownOnStandbys(assessment).addTo(found, plan);
                 StandbyFiles.ofPlainStandbys(snapshot, found)
                         .ifPresent(files -> files.forStepDown(plan));
@@ -87,6 +94,32 @@ final class PlanChecks {
                     reload();
         }
         return found.all();
+    }
+
+    /// A node that takes over starts every mount anew, also if it has run plugins as a standby.
+    private void mountsAfterStepDown() {
+        Map<String, List<String>> byCause = new LinkedHashMap<>();
+        for (Assessment.Assessed a : assessment.mounts()) {
+            Optional<String> why =
+                    switch (a.next()) {
+                        case NextStart.NoRow _ -> Optional.of("the version isn’t in the catalog");
+                        case NextStart.Row(Plugin row, _) ->
+                                assessment
+                                        .replaced()
+                                        .by(row)
+                                        .map(higher -> ReplacedFiles.clause(row, higher));
+                        default -> Optional.empty();
+                    };
+            why.ifPresent(cause ->
+                    byCause.computeIfAbsent(cause, _ -> new ArrayList<>())
+                            .add(a.location().seenFrom(snapshot.namespace())));
+        }
+        byCause.forEach((cause, mounts) ->
+                found.warn(
+                        RiskKind.NODE_RESTARTS,
+                        Code.SUCCESSOR_CANNOT_START,
+                        "The next active node can’t start %s: %s."
+                                .formatted(Plurals.some(mounts), cause)));
     }
 
     private void reload() {

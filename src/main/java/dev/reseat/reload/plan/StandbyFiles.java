@@ -14,7 +14,6 @@ import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.EntrySource;
-import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.plugins.ReleaseFolder;
@@ -263,19 +262,7 @@ final class StandbyFiles {
                     .forEach(programs::add);
         }
         programs.removeIf(p -> folder(p).isPresent());
-        Set<String> gone = new LinkedHashSet<>();
-        for (Mount m : snapshot.mounts()) {
-            if (NextStart.of(m, snapshot.catalog()) instanceof NextStart.NoRow) {
-                gone.add(m.path().value());
-            }
-        }
-        if (!gone.isEmpty()) {
-            found.warn(
-                    RiskKind.NODE_RESTARTS,
-                    Code.SUCCESSOR_CANNOT_START,
-                    "The next active node can’t start %s: the version isn’t in the catalog."
-                            .formatted(Plurals.some(gone)));
-        }
+
         if (!programs.isEmpty()) {
             found.warn(
                     RiskKind.NODE_RESTARTS,

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Decides which catalog rows can't start again, because a higher version has taken their file. No server shows which build a file
 /// holds. So that counts until the lower version starts again, or the higher one fails or is removed.
@@ -17,18 +18,26 @@ public final class ReplacedFiles {
     ReplacedFiles(ClusterSnapshot snapshot, FailedReloads history) {
         this.registered = snapshot.catalog().known().map(Catalog::overwritten).orElse(Map.of());
         this.standing = new HashMap<>(registered);
-        standing.values()
-                .removeIf(higher ->
-                        history.ever()
-                                .anyMatch(f ->
-                                        f.type() == higher.type()
-                                                && f.plugin().equals(higher.name())
-                                                && f.tried(higher.build())));
-        standing.keySet()
-                .removeIf(lower -> history.restarted().contains(lower) && !isDown(lower, snapshot));
+        registered.forEach((lower, higher) -> {
+            boolean refuted =
+                    history.restarted().contains(lower)
+                            ? !isDown(lower, snapshot) || hasFailed(higher, history.open())
+                            : hasFailed(higher, history.ever());
+            if (refuted) {
+                standing.remove(lower);
+            }
+        });
     }
 
-    /// The file may have been replaced after the last good start.
+    private static boolean hasFailed(Plugin row, Stream<FailedReload> failures) {
+        return failures.filter(f -> !f.unanswered())
+                .anyMatch(f ->
+                        f.type() == row.type()
+                                && f.plugin().equals(row.name())
+                                && f.tried(row.build()));
+    }
+
+    /// The file may have been replaced after the last good start, and so after an early failure of the higher version.
     private static boolean isDown(Plugin lower, ClusterSnapshot snapshot) {
         return snapshot.external().rows().stream()
                 .anyMatch(row ->
