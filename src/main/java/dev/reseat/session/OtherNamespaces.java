@@ -32,6 +32,12 @@ public final class OtherNamespaces {
                 .standing()
                 .forEach(f -> others.add(f.mount(), Health.Concern.LAST_RELOAD_FAILED));
         now.failures().doubts().forEach(f -> others.add(f.mount(), Health.Concern.UNREAD));
+        now.snapshot()
+                .external()
+                .missedMoves()
+                .byMount()
+                .keySet()
+                .forEach(mount -> others.add(mount, Health.Concern.UNREAD));
         return others.found;
     }
 

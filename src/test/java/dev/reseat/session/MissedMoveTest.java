@@ -26,41 +26,40 @@ import org.junit.jupiter.api.Test;
 class MissedMoveTest {
     private static final Mount SALES =
             Example.mount("sales/", "docs", Plans.OLD.version(), Plans.OLD);
-    private static final MountLocation AT = new MountLocation(Namespace.ROOT, SALES.path());
 
-    private final ClusterSnapshot now =
-            Plans.snapshot(Example.BAO_2_7, List.of(SALES))
-                    .withExternal(
-                            Example.known(
-                                    new ExternalMounts(
-                                            Stream.of("bao-0", "bao-1")
-                                                    .map(node ->
-                                                            new ExternalMounts.Row(
-                                                                    Example.address(node),
-                                                                    AT,
-                                                                    "docs",
-                                                                    Plans.OLD))
-                                                    .toList(),
-                                            List.of(),
-                                            Map.of(),
-                                            0,
-                                            Set.of(),
-                                            Example.threeNodes().stream()
-                                                    .map(node ->
-                                                            new ExternalMounts.Host(
-                                                                    node.name(),
-                                                                    node.asked(),
-                                                                    "",
-                                                                    true))
-                                                    .toList(),
-                                            new MissedMoves(
-                                                    Map.of(
-                                                            AT,
-                                                            List.of(
-                                                                    new MissedMoves.Behind(
-                                                                            "bao-2",
-                                                                            new MountPath(
-                                                                                    "crm/"))))))));
+    private final ClusterSnapshot now = movedIn(Namespace.ROOT, List.of(SALES));
+
+    private static ClusterSnapshot movedIn(Namespace namespace, List<Mount> listed) {
+        MountLocation at = new MountLocation(namespace, SALES.path());
+        List<ExternalMounts.Row> rows =
+                Stream.of("bao-0", "bao-1")
+                        .map(node ->
+                                new ExternalMounts.Row(
+                                        Example.address(node), at, "docs", Plans.OLD))
+                        .toList();
+        List<ExternalMounts.Host> hosts =
+                Example.threeNodes().stream()
+                        .map(node -> new ExternalMounts.Host(node.name(), node.asked(), "", true))
+                        .toList();
+        MissedMoves moves =
+                new MissedMoves(
+                        Map.of(
+                                at,
+                                List.of(new MissedMoves.Behind("bao-2", new MountPath("crm/")))));
+        return Plans.snapshot(Example.BAO_2_7, listed)
+                .withExternal(
+                        Example.known(
+                                new ExternalMounts(
+                                        rows, List.of(), Map.of(), 0, Set.of(), hosts, moves)));
+    }
+
+    @Test
+    void inAnotherNamespaceItFailsTheCheckAndNamesThatNamespace() {
+        Namespace team = new Namespace("team1");
+        Assessment assessed = Assessment.of(movedIn(team, List.of()));
+        assertEquals(List.of(Health.Concern.UNREAD), new Health(assessed).concerns());
+        assertEquals(Set.of(team), OtherNamespaces.of(assessed).keySet());
+    }
 
     @Test
     void theAdviceIsToRestartThatStandby() {

@@ -32,9 +32,11 @@ final class NodeStates {
     private final boolean spared;
     private final Balancing balancing;
     private final MissedMoves moves;
+    private final Namespace here;
 
     NodeStates(ClusterSnapshot snapshot) {
         this.traits = snapshot.traits();
+        this.here = snapshot.namespace();
         this.hosts = snapshot.external().hosts();
         this.spared = spared(snapshot);
         this.balancing = Balancing.of(snapshot);
@@ -86,7 +88,12 @@ final class NodeStates {
                     host.name(),
                     host.unread().isEmpty() ? "the node hasn’t listed it yet" : host.unread());
         }
-        moves.of(mount).forEach(reasons::remove);
+        // Only the state of a mount in this namespace tells of its move.
+        if (mount.namespace().equals(here)) {
+            moves.of(mount).forEach(reasons::remove);
+        } else {
+            moves.of(mount).forEach(node -> reasons.put(node, "its move hasn’t reached the node"));
+        }
         return reasons.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
