@@ -217,7 +217,8 @@ class StoredByReleasesTest {
     @ParameterizedTest
     @CsvSource({
         "6648a36d, 127.0.86.11, 4beb4476-7763-0664-b5d9-05249ed92204 2c645d72-dfd9-4f86-a56a-3be2f94478a2",
-        "fb8749e4, 127.0.87.20, e3515db3-3901-82f3-dbf2-538274813181 461747ee-136a-a62c-e731-71371d3d91d7 15da08fa-9c2e-8542-2a09-1da8366d2d0c"
+        "fb8749e4, 127.0.87.20, e3515db3-3901-82f3-dbf2-538274813181 461747ee-136a-a62c-e731-71371d3d91d7 15da08fa-9c2e-8542-2a09-1da8366d2d0c",
+        "bfa94c71, 127.0.85.11, 045216ba-c723-1dd0-2286-729bded24e69 c4078903-527b-4872-6579-347ddba5e597"
     })
     void connectionsOfRealServersKeepTheirClusterIds(String commit, String last, String ids) {
         assertEquals(
@@ -381,14 +382,16 @@ class StoredByReleasesTest {
     /// The runs of `22f7d8b2` have read logs: one that verifies a restart, one that explains a failure in Kubernetes. Those of
     /// `edd6dc3c` met real servers: rehearsals, good moves, failures with a second run, and a standby that lagged. Those of
     /// `6648a36d` add global reloads that fail on a standby, a load balancer, and a mock of Vault Enterprise. Those of
-    /// `fb8749e4` go node by node, count the mock's reports, name shared processes, and have a standby that crashes. Each release has
-    /// itself ended all killed runs but the last.
+    /// `fb8749e4` go node by node, count the mock's reports, name shared processes, and have a standby that crashes. Those of
+    /// `bfa94c71` restart the user's own sign-in, move mounts in one request, and strand a neighbor. Each release has itself ended all
+    /// killed runs but the last.
     @ParameterizedTest
     @CsvSource({
         "22f7d8b2, 7, " + KILLED,
         "edd6dc3c, 14, a409ead7",
         "6648a36d, 15, 761a1250",
-        "fb8749e4, 21, 17085d24"
+        "fb8749e4, 21, 17085d24",
+        "bfa94c71, 11, b7254e5d"
     })
     void runsReadAsTheyDid(String commit, int count, String killed) throws IOException {
         CommandUser user = new CommandUser(written(commit).state());
@@ -433,6 +436,8 @@ class StoredByReleasesTest {
     ///
     /// `fb8749e4`: On OpenBao, `crm/` is down on a standby, only that node's log tells of `payroll/`, and `news/` has crashed the other
     /// standby. On Vault, a mount and its neighbor couldn't initialize twice. On the mock, a report has an error and names no node.
+    ///
+    /// `bfa94c71`: On OpenBao, `billing/` is down on a standby. On Vault, it couldn't initialize, and `news/` has lost its version.
     @ParameterizedTest
     @CsvSource({
         "edd6dc3c, openbao, 6",
@@ -441,7 +446,9 @@ class StoredByReleasesTest {
         "6648a36d, vault, 3",
         "fb8749e4, openbao, 3",
         "fb8749e4, vault, 2",
-        "fb8749e4, enterprise, 1"
+        "fb8749e4, enterprise, 1",
+        "bfa94c71, openbao, 1",
+        "bfa94c71, vault, 3"
     })
     void failuresThatStoodStillStand(String commit, String server, int count) throws IOException {
         JsonNode status = status(commit, server);
@@ -461,7 +468,9 @@ class StoredByReleasesTest {
         "6648a36d, vault",
         "fb8749e4, openbao",
         "fb8749e4, vault",
-        "fb8749e4, enterprise"
+        "fb8749e4, enterprise",
+        "bfa94c71, openbao",
+        "bfa94c71, vault"
     })
     void failuresThatStoodAreNotesAfterALateUpgrade(String commit, String server)
             throws IOException {
