@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -34,6 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// Runs the examples of `automation.md` as they stand there, one after the other.
 @RealServer
 @RealPlugins
+@Order(2) // starts early, because it takes long
 class AutomationRealTest {
     @TempDir private Path folder;
 

@@ -12,11 +12,13 @@ import dev.reseat.servers.Steering;
 import dev.reseat.vault.snapshot.Balancing;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @SharedCluster
+@Order(2) // starts early, because it takes long
 class BalancerRealTest extends ThroughBalancer {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})

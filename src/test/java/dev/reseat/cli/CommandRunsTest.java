@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// Commands that change a practice cluster, and the commands that they print for the next step.
 @Tag("slow") // waits for what a real server would take
 @Execution(ExecutionMode.CONCURRENT)
+@Order(2) // starts early, because it takes long
 class CommandRunsTest {
     @TempDir private Path folder;
     private final List<PracticeCluster> started = new ArrayList<>();

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -33,6 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// Signals reach a command in its own process while it changes a cluster.
 @RealServer
 @RealPlugins
+@Order(2) // starts early, because it takes long
 class CommandSignalsRealTest {
     private static final List<String> MOUNTS = List.of("one", "two", "three");
     private static final String RELOAD = "sys/plugins/reload/backend";

@@ -19,12 +19,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The first policy of `permissions.md` and one more block are enough for that block's task. The clusters are its own, because the tasks
 /// read every mount and namespace.
 @RealPlugins
+@Order(2) // starts early, because it takes long
 class ManualPoliciesRealTest {
     @TempDir private Path folder;
 

@@ -21,6 +21,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -33,6 +34,7 @@ import tools.jackson.databind.JsonNode;
 /// `-Dseeds=200` plays more cases.
 @Tag("slow") // waits for what a real server would take
 @Execution(ExecutionMode.CONCURRENT)
+@Order(2) // starts early, because it takes long
 class PrintedCommandsTest {
     private static final List<String> NAMESPACES = List.of("", "team", "team/app", "o'neil");
     private static final List<String> NODES = List.of("n0", "n1", "n2");

@@ -18,6 +18,7 @@ import dev.reseat.servers.ServerBinary;
 import dev.reseat.tunnel.Answers;
 import dev.reseat.vault.address.NodeAddress;
 import java.util.Optional;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Three nodes with TLS that only the real ssh reaches.
 @RealServer
 @RealPlugins
+@Order(2) // starts early, because it takes long
 class BastionRealTest {
     @ParameterizedTest
     @EnumSource

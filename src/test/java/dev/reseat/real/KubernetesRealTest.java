@@ -28,12 +28,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Adds the cases that don't differ between the products.
 @RealServer
 @RealPlugins
+@Order(2) // starts early, because it takes long
 class KubernetesRealTest extends ThroughPods {
     KubernetesRealTest() {
         super(Product.OPENBAO);

@@ -21,9 +21,11 @@ import dev.reseat.servers.ServerNode;
 import dev.reseat.servers.ServerSetUp;
 import dev.reseat.servers.SharedCluster;
 import dev.reseat.servers.Steering;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 @SharedCluster
+@Order(2) // starts early, because it takes long
 class LogsRealTest extends ReadingLogs {
     @Test
     void aStandbyVerifiesOnlyTheMountThatStartedTheEndedProcess(RaftCluster cluster) {

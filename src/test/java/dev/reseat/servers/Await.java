@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Polls something until it is true or a time limit is over.
 public final class Await {
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(25);
+    private static final Duration SHORTEST_PAUSE = Duration.ofMillis(25);
+    private static final Duration LONGEST_PAUSE = Duration.ofMillis(250);
 
     /// Long enough for a busy machine. Only a test that fails waits so long.
     public static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -27,19 +28,22 @@ public final class Await {
 
     /// Returns the first value of `look` that isn't null. After the time limit it fails with `what` in its message.
     public static <T> T value(String what, Duration limit, Supplier<@Nullable T> look) {
-        long end = System.nanoTime() + limit.toNanos();
+        long began = System.nanoTime();
         while (true) {
             T value = look.get();
             if (value != null) {
                 return value;
             }
-            if (System.nanoTime() - end > 0) {
+            long waited = System.nanoTime() - began;
+            if (waited > limit.toNanos()) {
                 throw new AssertionError("not within " + limit.toMillis() + " ms: " + what);
             }
             if (Thread.currentThread().isInterrupted()) {
                 throw new IllegalStateException("interrupted while waiting: " + what);
             }
-            LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+            // Each look costs a server as much as a request of the product.
+            LockSupport.parkNanos(
+                    Math.clamp(waited / 8, SHORTEST_PAUSE.toNanos(), LONGEST_PAUSE.toNanos()));
         }
     }
 }

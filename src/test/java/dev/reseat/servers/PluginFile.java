@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The program of a real external plugin.
@@ -17,6 +19,11 @@ import tools.jackson.databind.json.JsonMapper;
 public record PluginFile(String type, String name, String version, Path file) {
     private static final JsonMapper JSON = new JsonMapper();
 
+    /// The programs are large, and most tests register the same ones.
+    private static final Map<Written, String> SUMS = new ConcurrentHashMap<>();
+
+    private record Written(Path file, long at) {}
+
     /// The file name under which it is registered: `command`.
     public String command() {
         return String.valueOf(file.getFileName());
@@ -24,7 +31,8 @@ public record PluginFile(String type, String name, String version, Path file) {
 
     /// The SHA-256 of the program in lower-case hex.
     public String sha256() {
-        return Folders.sha256(file);
+        return SUMS.computeIfAbsent(
+                new Written(file, file.toFile().lastModified()), _ -> Folders.sha256(file));
     }
 
     /// Copies the program into plugin directories. Doesn't disturb a running plugin of that name.
