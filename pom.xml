@@ -286,6 +286,11 @@
                         <configuration>
                             <outputDirectory>${project.build.directory}/lint</outputDirectory>
                             <compilerArgs combine.children="append">
+                                <!-- the checks run long enough for the optimizing compiler, which gets an idle core -->
+                                <arg>-J-XX:TieredStopAtLevel=4</arg>
+                                <arg>-J-XX:-UseSerialGC</arg>
+                                <arg>-J-XX:+UseParallelGC</arg>
+                                <arg>-J-Xms2g</arg>
                                 <arg>-XDcompilePolicy=simple</arg>
                                 <arg>--should-stop=ifError=FLOW</arg>
                                 <arg>--should-stop=ifNoError=FLOW</arg>
