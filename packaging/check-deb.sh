@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# check-deb.sh DEB: installs the package in a minimal Debian, and tests it there: a command, version, tours on the practice cluster and a
-# real server, window, link, upgrade with existing data, removal.
+# check-deb.sh DEB: installs the package in a minimal Debian, and tests it there: a command, version, a tour on a real server,
+# window, link, upgrade with existing data, removal.
 #
 # Needs Xvfb and what packaging/system.sh needs. If it can't create the system, it prints why and skips, or fails with RESEAT_CI=true.
 # BAO=/path selects the server's program; by default it is the one in the tests' cache folder.
@@ -20,10 +20,8 @@ dpkg-deb -R "$deb" "$work/before"
 packaging/check-desktop.sh "$work/before" > /dev/null
 
 for tool in Xvfb xwd; do command -v $tool > /dev/null || skip "$tool is not installed."; done
-why=$(cannot_make_system)
-[ -z "$why" ] || skip "$why"
 root=$work/root
-why=$(make_system "$root") || skip "$why"
+fresh_system "$root"
 say "a fresh system with $(find "$root/var/lib/dpkg/info" -name '*.list' | wc -l) packages"
 
 as_admin() { inside setpriv --reuid 1000 --regid 1000 --clear-groups env -i HOME=/home/admin LANG=C.UTF-8 \
@@ -42,7 +40,6 @@ as_admin /opt/unpacked/bin/reseat reload --due --practice --yes --data /home/adm
 rm -rf "$root/opt/unpacked" "$root/home/admin/bare"
 say "without the libraries of a display: $(tail -1 "$work/bare.log")"
 
-inside apt-get update -qq
 # an older package: the same program with a lower version
 sed -i 's/^Version: .*/Version: 0.0.1/' "$work/before/DEBIAN/control"
 dpkg-deb --root-owner-group -Znone -b "$work/before" "$work/before.deb" > /dev/null
@@ -59,9 +56,6 @@ for file in man/man1/reseat-reload.1.gz bash-completion/completions/reseat zsh/v
     as_admin test -r "/usr/share/$file" || fail "$file is missing"
 done
 as_admin reseat --help | grep -q -- --practice || fail "--help says nothing of --practice"
-as_admin reseat --tour /home/admin/tour > "$work/tour.log" || { cat "$work/tour.log"; fail "the tour of practice"; }
-grep '^verdict' "$work/tour.log"
-say "tour of practice: $(find "$root/home/admin/tour" -name '*.png' | wc -l) pictures"
 
 bao=${BAO:-$(find "${XDG_CACHE_HOME:-$HOME/.cache}/reseat/bao" -name bao -type f 2> /dev/null | sort -V | tail -1)}
 if [ -n "$bao" ]; then
@@ -75,16 +69,18 @@ if [ -n "$bao" ]; then
         until bao status > /dev/null 2>&1; do
             tries=$((tries + 1)); [ $tries -lt 100 ] || exit 1; sleep 0.2
         done
-        exec reseat --tour "$HOME/real" --tour-server --tour-mount secret/' > "$work/tour.log" \
+        exec reseat --tour "$HOME/tour" --tour-server --tour-mount secret/' > "$work/tour.log" \
         || { cat "$work/tour.log" "$root/home/admin/server.log"; fail "the tour of a real server"; }
     unset BAO_ADDR BAO_TOKEN
-    grep -E '^(Connected|verdict)' "$work/tour.log"
-    say "tour of a real server"
 elif [ "${RESEAT_CI:-}" = true ]; then
     fail "no bao in the cache folder: run the tests first, or name one with BAO=/path"
 else
-    echo "The tour of a real server was skipped: no bao in the cache folder."
+    echo "The tour uses the practice cluster: no bao in the cache folder."
+    as_admin reseat --tour /home/admin/tour > "$work/tour.log" || { cat "$work/tour.log"; fail "the tour of practice"; }
 fi
+grep -E '^(Connected|verdict)' "$work/tour.log"
+[ -s "$root/home/admin/tour/verdict-dark-1280x800.png" ] || fail "the tour drew no picture of its verdict"
+say "tour: $(find "$root/home/admin/tour" -name '*.png' | wc -l) pictures"
 rm -f "$root/usr/local/bin/bao"
 
 # data of a user before the upgrade

@@ -4,8 +4,8 @@
 # The user works as an administrator may: in German, outside UTC, in a folder with a blank and umlauts, and with a server, a token and
 # a proxy set. A listener stands for that server and proxy, and must get no connection.
 #
-# Copies the compiled classes, because compiling needs no other tools. Root runs only the practice reload and the tests of one
-# package, to save time. Uses this machine's Maven and its downloads.
+# Copies the compiled classes, because compiling needs no other tools. Root runs only the tests of three
+# packages, to save time. Uses this machine's Maven and its downloads.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . packaging/java-25.sh
@@ -15,10 +15,10 @@ say() { printf '%4d s  %s\n' $((SECONDS - began)) "$*"; }
 fail() { echo "FAILED: $*" >&2; exit 1; }
 work=$(mktemp -d)
 trap 'kill ${listener:-} 2> /dev/null || true; rm -rf --one-file-system "$work"' EXIT
-why=$(cannot_make_system)
-[ -z "$why" ] || skip "$why"
 root=$work/root
-why=$(make_system "$root" "" --include=locales) || skip "$why"
+fresh_system "$root"
+DEBIAN_FRONTEND=noninteractive inside apt-get install -y -qq --no-install-recommends locales > "$work/apt.log" 2>&1 \
+    || { tail -20 "$work/apt.log"; fail "apt did not install locales"; }
 inside localedef -i de_DE -f UTF-8 de_DE.UTF-8
 
 clone="/home/admin/Meine Entwürfe/reseat"
@@ -67,13 +67,10 @@ maven() {
     kill -0 $listener || fail "the listener has ended"
     if tail -n +2 "$work/listener" | grep .; then fail "mvn $* has called the user's server or proxy"; fi
 }
-for user in 1000 0; do
-    rm -rf "$here/target/tour"
-    maven $user compile exec:exec
-    grep -E 'No pictures|^verdict' "$work/maven.log"
-    [ -s "$here/target/tour/cells.json" ] || fail "the practice reload left no cells.json"
-    say "mvn compile exec:exec, user $user"
-done
+maven 1000 compile exec:exec
+grep -E 'No pictures|^verdict' "$work/maven.log"
+[ -s "$here/target/tour/cells.json" ] || fail "the practice reload left no cells.json"
+say "mvn compile exec:exec, user 1000"
 maven 1000 test
 sed -n '/^Skipped tests/,/^\[INFO\]/p' "$work/maven.log" | grep . || fail "nothing says what was skipped"
 say "mvn test, user 1000: $(grep 'Tests run' "$work/maven.log" | tail -1)"

@@ -32,7 +32,8 @@ rpm --root "$work/root" -V --nodeps reseat || fail "files differ after installat
 reseat=$work/root/usr/bin/reseat
 "$reseat" --version
 "$reseat" status --practice --data "$work/data" | tail -1
-env -u DISPLAY "$reseat" --tour "$work/tour" > "$work/tour.log" || { cat "$work/tour.log"; fail "the tour"; }
+# with a named server, the tour leaves out its second part, which the archive plays
+env -u DISPLAY "$reseat" --tour "$work/tour" --practice vault-2.0 > "$work/tour.log" || { cat "$work/tour.log"; fail "the tour"; }
 grep '^verdict' "$work/tour.log"
 rpm --root "$work/root" -e --nodeps reseat
 left=$(find "$work/root" -iname '*reseat*')

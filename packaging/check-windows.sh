@@ -36,9 +36,8 @@ if [ ! -e "$root/complete" ]; then
     rm -rf --one-file-system "$root"
     why=$(make_system "$root" trixie) || fail "$why"
     {
-        inside apt-get update -qq &&
-            DEBIAN_FRONTEND=noninteractive inside apt-get install -y --no-install-recommends \
-                wine wine64 libgl1 libgl1-mesa-dri fonts-dejavu-core &&
+        DEBIAN_FRONTEND=noninteractive inside apt-get install -y --no-install-recommends \
+            wine wine64 libgl1 libgl1-mesa-dri fonts-dejavu-core &&
             micromamba create -y --platform win-64 -p "$root/opt/java" -c conda-forge openjdk=24
     } > "$work/install.log" 2>&1 || fail "the installation, see $work/install.log"
     touch "$root/complete"

@@ -16,8 +16,15 @@ skip() {
     exit 0
 }
 
-# make_system FOLDER [RELEASE [OPTION ...]]: creates the system, or prints why it failed. The release is this machine's by default.
-# The options are for debootstrap.
+# fresh_system FOLDER: creates a system of this machine's release, or skips the check. Copies the one in $BASE_SYSTEM if there is one.
+fresh_system() {
+    local why
+    why=$(cannot_make_system)
+    [ -z "$why" ] || skip "$why"
+    if [ -d "${BASE_SYSTEM:-}/home/admin" ]; then cp -a "$BASE_SYSTEM" "$1"; else why=$(make_system "$1") || skip "$why"; fi
+}
+
+# make_system FOLDER [RELEASE]: creates the system, or prints why it failed. The release is this machine's by default.
 make_system() {
     local root=$1 own release lines list mirror
     own=$(. /etc/os-release && echo "$VERSION_CODENAME")
@@ -30,11 +37,12 @@ make_system() {
     done
     mirror=$(awk -v r="$own" '$3 == r { print $2; exit }' <<< "$lines")
     [ -n "$mirror" ] || { echo "apt has no list of packages here (apt-get update)."; return 1; }
-    debootstrap --variant=minbase "${@:3}" "$release" "$root" "$mirror" > "$root.log" 2>&1 \
+    debootstrap --variant=minbase "$release" "$root" "$mirror" > "$root.log" 2>&1 \
         || { tail -5 "$root.log"; echo "debootstrap could not make a system."; return 1; }
     echo "${lines//" $own"/" $release"}" > "$root/etc/apt/sources.list"
     apt-config dump | grep -E '^Acquire::(http|https)::Proxy' > "$root/etc/apt/apt.conf.d/10proxy" || true
     cp /etc/resolv.conf /etc/hosts "$root/etc/" 2> /dev/null || true
+    inside apt-get update -qq || { echo "apt has no list of packages in the new system."; return 1; }
     inside useradd --create-home --uid 1000 admin
 }
 
