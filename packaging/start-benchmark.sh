@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # start-benchmark.sh [RUNS]: compares the start of target/image with two windows in the same packaging: an empty one, and a bare
 # form with the theme and the number of fields of Connect. Alternates between them on a virtual display. Prints medians, ranges and
-# ratios, and fails only if the start is clearly slower than src/docs/performance.md says. Linux only; needs Xvfb.
+# ratios, and fails only if the start is clearly slower than the benchmarks' README says. Linux only; needs Xvfb.
 #
 # painted: time from the start of the process to the first frame; Reseat's has no form yet
 # ready: time until the form is shown and accepts input; the other two are ready when painted
