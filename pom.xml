@@ -4,7 +4,7 @@
 
     <groupId>dev.reseat</groupId>
     <artifactId>reseat</artifactId>
-    <version>0.8.0</version>
+    <version>0.9.0</version>
     <name>Reseat</name>
     <description>Reload Vault and OpenBao plugins, and see per mount and per node whether it took effect.</description>
     <licenses>
@@ -23,7 +23,7 @@
         <!-- libraries of the program -->
         <javafx.version>26.0.2</javafx.version>
         <atlantafx.version>2.1.0</atlantafx.version>
-        <controlsfx.version>11.2.4</controlsfx.version>
+        <controlsfx.version>11.2.6</controlsfx.version>
         <okhttp.version>5.5.1</okhttp.version>
         <jackson.version>3.3.1</jackson.version>
         <sqlite.version>3.54.1.0</sqlite.version>
