@@ -45,7 +45,7 @@ public record RunningNodes(ClusterSnapshot snapshot) {
         if (nodes.size() < 2) {
             return Optional.of("no second node runs");
         }
-        if (snapshot.token().known().filter(t -> t.usesLeft() > 0).isPresent()) {
+        if (snapshot.limitedToken()) {
             return Optional.of(LIMITED_TOKEN);
         }
         if (snapshot.onlyGlobal()) {

@@ -38,6 +38,7 @@ import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
 import dev.reseat.vault.snapshot.Node;
@@ -186,18 +187,29 @@ public final class Session {
         return readUntilNone(now -> now.snapshot().external().unprobed());
     }
 
-    /// Makes sure that the mounts of a draft have had their probes. Their order depends on where they are down. Blocks.
+    /// Gives the mounts of a draft their probes. Their order depends on where they are down. Blocks.
     private Assessment probe(ReloadPlan draft) {
-        if (draft.traits().standbys() != ServerTraits.Standbys.ANSWER_FOR_THEMSELVES) {
+        if (unprobed(draft, newest()).isEmpty()) {
             return newest();
         }
-        Set<MountLocation> mounts =
-                draft.mounts().stream().map(draft::locate).collect(Collectors.toSet());
-        connection.cluster().probeFirst(mounts);
-        return readUntilNone(now ->
-                now.snapshot().external().rows().stream()
-                        .filter(row -> row.unprobed() && mounts.contains(row.mount()))
-                        .count());
+        connection.cluster().probeFirst(locations(draft));
+        return readUntilNone(now -> unprobed(draft, now).size());
+    }
+
+    /// Lists the mounts of a plan that wait for a probe which the plan depends on, once for each node.
+    private static List<MountLocation> unprobed(ReloadPlan plan, Assessment now) {
+        if (plan.traits().standbys() != ServerTraits.Standbys.ANSWER_FOR_THEMSELVES) {
+            return List.of();
+        }
+        Set<MountLocation> mounts = locations(plan);
+        return now.snapshot().external().rows().stream()
+                .filter(row -> row.unprobed() && mounts.contains(row.mount()))
+                .map(ExternalMounts.Row::mount)
+                .toList();
+    }
+
+    private static Set<MountLocation> locations(ReloadPlan plan) {
+        return plan.mounts().stream().map(plan::locate).collect(Collectors.toSet());
     }
 
     /// Gives up if a reading leaves as many open as the one before.
@@ -295,11 +307,13 @@ public final class Session {
         return nodeList.doubt(now.snapshot()).map(why -> unsettled(draft, why)).orElse(draft);
     }
 
-    /// The other checks are dropped, because they may call a node stopped that runs.
     private static ReloadPlan unsettled(ReloadPlan plan, String why) {
-        return plan.with(
-                plan.origin(),
-                List.of(new Check(Check.Level.STOP, Check.Code.NODES_UNSETTLED, why)));
+        return stopped(plan, Check.Code.NODES_UNSETTLED, why);
+    }
+
+    /// The other checks are dropped, because they rest on what isn't known. They may call a node stopped that runs.
+    private static ReloadPlan stopped(ReloadPlan plan, Check.Code code, String why) {
+        return plan.with(plan.origin(), List.of(new Check(Check.Level.STOP, code, why)));
     }
 
     private boolean takesAllNodes(ReloadChoice choice) {
@@ -324,6 +338,12 @@ public final class Session {
         // Another Reseat process may have recorded a failure since the snapshot.
         failures.update(now.snapshot());
         ReloadPlan draft = draft(now, choice);
+        if (!unprobed(draft, now).isEmpty()) {
+            return stopped(
+                    draft,
+                    Check.Code.MOUNTS_UNREAD,
+                    "Reseat couldn’t probe the mounts at every node, so it can’t tell where they are down. Try again.");
+        }
         return ask(draft, now).map(known -> draft(now, choice, known)).orElse(draft);
     }
 
@@ -356,13 +376,7 @@ public final class Session {
                                 connection.identity().id()));
         return connection.unmarked().isEmpty()
                 ? withAgent(plan)
-                : plan.with(
-                        plan.origin(),
-                        List.of(
-                                new Check(
-                                        Check.Level.STOP,
-                                        Check.Code.MARKS_UNREAD,
-                                        connection.unmarked())));
+                : stopped(plan, Check.Code.MARKS_UNREAD, connection.unmarked());
     }
 
     private ReloadPlan withAgent(ReloadPlan plan) {
@@ -678,7 +692,7 @@ public final class Session {
     /// @param addressNamed as in [#mayFollow], for the commands that take these steps
     public List<MountAdvice> advice(Assessment now, boolean addressNamed) {
         // Each question would take one of a limited token's uses.
-        boolean mayAsk = now.snapshot().token().known().filter(t -> t.usesLeft() > 0).isEmpty();
+        boolean mayAsk = !now.snapshot().limitedToken();
         return adviser(now, addressNamed, mayAsk)
                 .all(tokenRefused().isEmpty() ? new Health(now).nodesDown() : List.of());
     }

@@ -110,7 +110,7 @@ final class UnreadParts {
     }
 
     private void probes() {
-        boolean limited = snapshot.token().known().filter(t -> t.usesLeft() > 0).isPresent();
+        boolean limited = snapshot.limitedToken();
         if (snapshot.everywhere().known().isEmpty()) {
             mayBeDown(
                     "No mount was probed, so Reseat can’t tell whether one is down."

@@ -20,9 +20,12 @@ import dev.reseat.session.Health.Concern;
 import dev.reseat.session.Session;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.Environment;
+import dev.reseat.vault.traits.Product;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -65,7 +68,11 @@ class LargeSiteTest {
     }
 
     private ReloadPlan reloadAtTheActiveNode(String path) {
-        try (HttpCluster signedIn = cluster.one.cluster()) {
+        return reloadAtTheActiveNode(path, InstantSource.system());
+    }
+
+    private ReloadPlan reloadAtTheActiveNode(String path, InstantSource readingClock) {
+        try (HttpCluster signedIn = cluster.one.cluster(Product.OPENBAO, "2.7.2", readingClock)) {
             Session session =
                     Session.open(
                             Example.connection(
@@ -105,5 +112,34 @@ class LargeSiteTest {
         cluster.nodes.forEach(node -> node.put(" docs/", error(400, "something new")));
 
         assertTrue(reloadAtTheActiveNode("docs/").says(Check.Code.WRITES_MAY_CRASH));
+    }
+
+    @Test
+    void aPlanStopsIfNoReadingHasTimeToProbeItsMount() {
+        AtomicReference<Instant> time = new AtomicReference<>(Instant.EPOCH);
+        InstantSource racing = () -> time.updateAndGet(now -> now.plusSeconds(60));
+
+        ReloadPlan plan = reloadAtTheActiveNode("docs/", racing);
+
+        assertFalse(cluster.one.asked().contains(" docs/"));
+        assertTrue(plan.says(Check.Code.MOUNTS_UNREAD));
+        assertFalse(plan.sendable());
+    }
+
+    @Test
+    void aLimitedTokenProbesNothingSoItsMountMayBeDownEverywhere() {
+        cluster.one.put(" auth/token/lookup-self", data("\"num_uses\": 500"));
+
+        assertTrue(reloadAtTheActiveNode("docs/").says(Check.Code.WRITES_MAY_CRASH));
+    }
+
+    @Test
+    void aSingleNodeHasNoStandbyThatAWriteCouldCrash() {
+        String onlyOne =
+                PlayedCluster.nodes(PlayedCluster.node("one", cluster.one.address(), true));
+        cluster.one.put(" sys/ha-status", answer(200, onlyOne));
+        cluster.one.put(" docs/", error(400, "something new"));
+
+        assertFalse(reloadAtTheActiveNode("docs/").says(Check.Code.WRITES_MAY_CRASH));
     }
 }

@@ -151,10 +151,14 @@ public final class NamespaceServer extends Dispatcher implements AutoCloseable {
     }
 
     HttpCluster cluster(Product product, String version) {
+        return cluster(product, version, InstantSource.system());
+    }
+
+    HttpCluster cluster(Product product, String version, InstantSource clock) {
         return new HttpCluster(
                 connection(),
                 TraitsTable.of(product, ServerVersion.of(version)),
-                InstantSource.system(),
+                clock,
                 new LogStreams.Shared(),
                 false);
     }

@@ -275,8 +275,7 @@ public record SnapshotReader(
     /// limited number of uses.
     private Part<ExternalMounts> readExternal(
             ClusterSnapshot rest, MountTableNode at, Caches caches) {
-        boolean limited = rest.token().known().filter(t -> t.usesLeft() > 0).isPresent();
-        if (limited || connection.reloads().held()) {
+        if (rest.limitedToken() || connection.reloads().held()) {
             return new Part.Awaited<>();
         }
         ExternalMountsReader reader = new ExternalMountsReader(connection, traits(), clock);

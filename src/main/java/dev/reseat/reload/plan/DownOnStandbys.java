@@ -54,6 +54,9 @@ public final class DownOnStandbys {
         rows.stream()
                 .filter(row -> row.node().equals(active.asked()))
                 .forEach(row -> down.put(row.mount(), new ArrayList<>()));
+        if (now.snapshot().limitedToken()) {
+            now.unanswered().keySet().forEach(mount -> down.put(mount, new ArrayList<>()));
+        }
         for (Node node : new RunningNodes(now.snapshot()).all()) {
             for (Row row : rows) {
                 List<Node> standbys = down.get(row.mount());
@@ -73,7 +76,7 @@ public final class DownOnStandbys {
                 && traits.writeCrashesStandby(Probe.Down.noBackend(row.down()));
     }
 
-    /// A mount without a probe gets one before its plan is sent.
+    /// A mount that waits for its probe gets one before its plan is sent, or the plan stops.
     private static boolean isUnclear(Row row) {
         return !row.unanswered().isEmpty() && !row.unprobed();
     }
@@ -233,7 +236,9 @@ public final class DownOnStandbys {
 
     private boolean mayBeDownUnseen(MountLocation mount) {
         ClusterSnapshot snapshot = now.snapshot();
-        return now.unanswered().containsKey(mount)
+        RunningNodes running = new RunningNodes(snapshot);
+        boolean alone = running.complete() && running.all().size() < 2;
+        return (!alone && now.unanswered().containsKey(mount))
                 || snapshot.nodes() instanceof Part.Partial<?>
                 || snapshot.active().filter(Balancing.of(snapshot)::hides).isPresent();
     }

@@ -56,7 +56,7 @@ public final class ExpectedNodes {
         boolean forwards =
                 snapshot.traits().standbys() == ServerTraits.Standbys.ANSWER_FOR_THEMSELVES
                         && node.role() == NodeRole.STANDBY
-                        && snapshot.token().known().filter(t -> t.usesLeft() > 0).isPresent();
+                        && snapshot.limitedToken();
         return forwards && node.unseen() == null
                 ? new PlannedNode(
                         node.name(), node.asked(), node.role(), RunningNodes.LIMITED_TOKEN)

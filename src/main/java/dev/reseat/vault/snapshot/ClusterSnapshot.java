@@ -78,6 +78,11 @@ public record ClusterSnapshot(
         return rights.known().filter(Capabilities::onlyGlobal).isPresent();
     }
 
+    /// Returns true if the token has a limited number of uses. Each request takes one, so no mount is probed.
+    public boolean limitedToken() {
+        return token.known().filter(t -> t.usesLeft() > 0).isPresent();
+    }
+
     public Optional<Node> active() {
         return nodes.known().orElse(List.of()).stream().filter(Node::active).findFirst();
     }

@@ -158,8 +158,7 @@ final class NodeStates {
 
     /// Returns true if no mount is probed, because the token has a limited number of uses.
     static boolean spared(ClusterSnapshot snapshot) {
-        return snapshot.token().known().filter(t -> t.usesLeft() > 0).isPresent()
-                && snapshot.everywhere().known().isEmpty();
+        return snapshot.limitedToken() && snapshot.everywhere().known().isEmpty();
     }
 
     private MountState found(Mount mount, List<Row> reported, MountState own) {
