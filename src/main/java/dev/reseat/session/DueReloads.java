@@ -11,22 +11,28 @@ public final class DueReloads {
 
     private DueReloads() {}
 
-    /// Returns the mounts that respond everywhere, but don't run what they should.
+    /// Returns the mounts that respond everywhere, but don't run what they should. Leaves out those that only a restart helps.
     public static List<MountPath> mounts(Assessment now) {
         return now.due() == 0 ? List.of() : due(now).map(a -> a.mount().path()).toList();
     }
 
-    /// Returns why mounts may still need a reload after all due ones had theirs.
+    /// Returns why mounts may still need attention after all due ones had their reload.
     public static List<Health.Concern> remaining(Health health) {
-        return new Health(health.now().withoutHistory())
-                .concerns().stream()
-                        .filter(c ->
-                                c == Health.Concern.UNREAD
-                                        || (c == Health.Concern.DOWN && health.now().down() > 0))
-                        .toList();
+        Assessment now = health.now().withoutHistory();
+        return new Health(now).concerns().stream().filter(c -> remains(c, now)).toList();
+    }
+
+    private static boolean remains(Health.Concern concern, Assessment now) {
+        return switch (concern) {
+            case UNREAD -> true;
+            case DOWN -> now.down() > 0;
+            case DUE -> now.mounts().stream().anyMatch(now::onlyRestartHelps);
+            default -> false;
+        };
     }
 
     static Stream<Assessed> due(Assessment now) {
-        return now.mounts().stream().filter(a -> a.due() && !a.mount().singleton());
+        return now.mounts().stream()
+                .filter(a -> a.due() && !a.mount().singleton() && !now.onlyRestartHelps(a));
     }
 }

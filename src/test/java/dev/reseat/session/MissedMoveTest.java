@@ -73,6 +73,13 @@ class MissedMoveTest {
     }
 
     @Test
+    void aReloadOfWhatIsDueLeavesItOutAndDoesNotPass() {
+        Assessment assessed = Assessment.of(now);
+        assertEquals(List.of(), DueReloads.mounts(assessed));
+        assertEquals(List.of(Health.Concern.DUE), DueReloads.remaining(new Health(assessed)));
+    }
+
+    @Test
     void onlyAPlanThatReachesItLeavesTheMountOut() {
         assertTrue(
                 Plans.atNodes(now, Example.threeNodes())

@@ -37,7 +37,7 @@ record ManualSteps(Situation s) {
         tainted().ifPresent(all::add);
         List<String> standbys =
                 s.mounts().stream()
-                        .filter(s::onlyRestartHelps)
+                        .filter(s.now()::onlyRestartHelps)
                         .flatMap(a -> a.missedBy().stream())
                         .distinct()
                         .toList();

@@ -23,7 +23,6 @@ import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.Balancing;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.FailedReload;
-import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.ServerTraits;
 import java.time.Instant;
@@ -229,14 +228,6 @@ final class Situation {
 
     Optional<Outage> outage() {
         return outage;
-    }
-
-    /// Returns true if no reload can bring a mount's change to the standbys that have missed it.
-    boolean onlyRestartHelps(Assessed mount) {
-        return mount.state() instanceof MountState.Differs
-                && !mount.missedBy().isEmpty()
-                && (!traits().standbyLearnsTune()
-                        || !now.snapshot().external().missedMoves().of(mount.location()).isEmpty());
     }
 
     /// Returns the manual step that comes before all others, because Reseat can't read the mounts or find the active node.

@@ -72,7 +72,7 @@ final class StateRules {
                         a.due()
                                 && !rest.contains(a.mount().path())
                                 && !isBroken(a)
-                                && !s.onlyRestartHelps(a));
+                                && !s.now().onlyRestartHelps(a));
     }
 
     /// Moves mounts to the version that has taken their file. All mounts of the old version go along, because they may share its process.

@@ -557,4 +557,12 @@ public final class Assessment {
     public int needReload() {
         return count(Assessed::needsReload);
     }
+
+    /// Returns true if no reload can bring a mount's change to the standbys that have missed it.
+    public boolean onlyRestartHelps(Assessed mount) {
+        return mount.state() instanceof MountState.Differs
+                && !mount.missedBy().isEmpty()
+                && (!snapshot.traits().standbyLearnsTune()
+                        || !snapshot.external().missedMoves().of(mount.location()).isEmpty());
+    }
 }
