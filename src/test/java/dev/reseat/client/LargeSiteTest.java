@@ -134,6 +134,15 @@ class LargeSiteTest {
     }
 
     @Test
+    void thatAlsoHoldsForAMountThatIsSetToAnotherVersion() {
+        cluster.one.put(" auth/token/lookup-self", data("\"num_uses\": 500"));
+        cluster.nodes.forEach(
+                node -> node.put(" sys/mounts", AnsweringCluster.mounts("v2.0.0", "v1.0.0")));
+
+        assertTrue(reloadAtTheActiveNode("docs/").says(Check.Code.WRITES_MAY_CRASH));
+    }
+
+    @Test
     void aSingleNodeHasNoStandbyThatAWriteCouldCrash() {
         String onlyOne =
                 PlayedCluster.nodes(PlayedCluster.node("one", cluster.one.address(), true));

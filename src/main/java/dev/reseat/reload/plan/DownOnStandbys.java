@@ -55,7 +55,9 @@ public final class DownOnStandbys {
                 .filter(row -> row.node().equals(active.asked()))
                 .forEach(row -> down.put(row.mount(), new ArrayList<>()));
         if (now.snapshot().limitedToken()) {
-            now.unanswered().keySet().forEach(mount -> down.put(mount, new ArrayList<>()));
+            now.mounts().stream()
+                    .filter(a -> a.mount().external())
+                    .forEach(a -> down.put(a.location(), new ArrayList<>()));
         }
         for (Node node : new RunningNodes(now.snapshot()).all()) {
             for (Row row : rows) {
@@ -238,7 +240,7 @@ public final class DownOnStandbys {
         ClusterSnapshot snapshot = now.snapshot();
         RunningNodes running = new RunningNodes(snapshot);
         boolean alone = running.complete() && running.all().size() < 2;
-        return (!alone && now.unanswered().containsKey(mount))
+        return (!alone && (snapshot.limitedToken() || now.unanswered().containsKey(mount)))
                 || snapshot.nodes() instanceof Part.Partial<?>
                 || snapshot.active().filter(Balancing.of(snapshot)::hides).isPresent();
     }
