@@ -83,7 +83,7 @@ public record Check(
         NODES_UNREAD,
         NODES_PARTLY_READ,
         UNLISTED_MEMBERS,
-        /// The active node has just taken over, and its list may lack standbys that run.
+        /// The active node has just taken over, and its standbys may not be listed or ready yet.
         NODES_UNSETTLED,
         NODE_SILENT,
         /// A node can't be reloaded by itself.

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Decides whether a list of nodes may be taken as whole. For some seconds after a failover, the new active node lists only some of
 /// its standbys, and the others look stopped. So a list that raft doesn't confirm counts only once that node has served for a while.
-/// Thread-safe.
+/// So does a list with a standby that forwards, because it may answer for itself a moment later. Thread-safe.
 final class NodeListTrust {
 
     /// Three heartbeats. OpenBao 2.7.2 has taken up to 4.4 s.
@@ -48,7 +48,8 @@ final class NodeListTrust {
         this.clock = clock;
     }
 
-    /// Finds the active node, if a node seems stopped, or if nodes can take turns here and raft doesn't confirm their list.
+    /// Finds the active node, if a node seems stopped, if nodes can take turns here and raft doesn't confirm their list, or if a
+    /// standby forwards.
     private static Optional<Node> unconfirmed(ClusterSnapshot now) {
         if (!(now.nodes() instanceof Part.Known<List<Node>>(var nodes, _))) {
             return Optional.empty();
@@ -58,7 +59,8 @@ final class NodeListTrust {
         boolean seemsStopped =
                 !now.unlisted().isEmpty()
                         || nodes.stream().anyMatch(n -> n.absent() && !n.seal().closed());
-        if (!seemsStopped && (now.raft().known().isPresent() || !now.traits().offersNodeByNode())) {
+        boolean ready = now.raft().known().isPresent() && !now.external().anyForwards();
+        if (!seemsStopped && (ready || !now.traits().offersNodeByNode())) {
             return Optional.empty();
         }
         return now.active().filter(n -> n.failure().isEmpty() && n.way() == Node.Way.OWN);
@@ -116,10 +118,13 @@ final class NodeListTrust {
     Optional<String> doubt(ClusterSnapshot now) {
         return tooYoung(now)
                 .map(l ->
-                        "%s %s just become active, so its list may lack standbys that run. Reseat waits up to %d s, and reads the nodes again."
+                        "%s %s just become active, so %s. Reseat waits up to %d s, and reads the nodes again."
                                 .formatted(
                                         l.node(),
                                         l.stamp() == null ? "may have" : "has",
+                                        now.external().anyForwards()
+                                                ? "its standbys may not be ready"
+                                                : "its list may lack standbys that run",
                                         Math.max(1, l.longestWait().toSeconds())));
     }
 

@@ -298,6 +298,10 @@ public final class Session {
         if (doubt.isPresent()) {
             waiting.accept(doubt.get());
             shared.runs().pause(nodeList.remaining(now));
+            if (now.external().anyForwards()) {
+                // The standbys' last answers would outlast the wait.
+                connection.cluster().clearCaches();
+            }
         }
         return doubt.isPresent();
     }

@@ -57,6 +57,13 @@ final class AnsweringCluster implements AutoCloseable {
                 .formatted(name, node.address());
     }
 
+    MockResponse forwarded() {
+        return new MockResponse.Builder()
+                .code(307)
+                .addHeader("Location", one.address() + "/v1/sys/mounts")
+                .build();
+    }
+
     static MockResponse data(String fields) {
         return answer(200, "{\"data\":{" + fields + "}}");
     }

@@ -52,13 +52,6 @@ class OnlyAnswersAreHealthTest {
         assertTrue(all.contains(part), all);
     }
 
-    private MockResponse forwarded() {
-        return new MockResponse.Builder()
-                .code(307)
-                .addHeader("Location", cluster.one.address() + "/v1/sys/mounts")
-                .build();
-    }
-
     @Test
     void aClusterThatAnswersEverythingIsHealthy() {
         Assessment now = cluster.read();
@@ -184,11 +177,11 @@ class OnlyAnswersAreHealthTest {
 
     @Test
     void oneStandbyThatForwardsIsUnknownButAllOfThemAreASetting() {
-        cluster.two.put(" sys/mounts", forwarded());
-        cluster.two.put(" sys/internal/ui/mounts", forwarded());
+        cluster.two.put(" sys/mounts", cluster.forwarded());
+        cluster.two.put(" sys/internal/ui/mounts", cluster.forwarded());
         assertSays("on two: the node forwards requests", cluster.read());
 
-        cluster.three.put(" sys/internal/ui/mounts", forwarded());
+        cluster.three.put(" sys/internal/ui/mounts", cluster.forwarded());
         assertEquals(List.of(), concerns(cluster.read()));
     }
 
@@ -297,7 +290,7 @@ class OnlyAnswersAreHealthTest {
                         answer(502, "<html>"),
                         answer(200, "{}"),
                         error(400, "something new"),
-                        forwarded());
+                        cluster.forwarded());
         for (NamespaceServer node : List.of(cluster.one, cluster.two)) {
             for (String question : Set.copyOf(node.asked())) {
                 for (MockResponse instead : useless) {

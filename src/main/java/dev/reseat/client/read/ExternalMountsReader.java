@@ -265,8 +265,7 @@ public final class ExternalMountsReader {
                 // It runs no plugins now, so a reload misses nothing there.
                 // But it may have failed to start them.
                 silent.add(node);
-                unlisted.putIfAbsent(
-                        node, "the node forwards requests instead of answering for itself");
+                unlisted.putIfAbsent(node, Host.FORWARDS);
             }
             case VaultFailure.Unreachable _,
                     VaultFailure.TimedOut _,
