@@ -166,7 +166,7 @@ final class ChangeWorkflow {
         }
         if (!run.plan().mounts().isEmpty()
                 && (run.plan().choice().nodeByNode()
-                        || now.snapshot().traits().standbysCanCrash())) {
+                        || now.snapshot().traits().byVersion().standbysCanCrash())) {
             awaitNodes();
         }
         CheckedRun checked = CheckedRun.of(session, run, false);

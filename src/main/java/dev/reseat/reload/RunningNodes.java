@@ -2,6 +2,7 @@ package dev.reseat.reload;
 
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.ServerVersion;
 import dev.reseat.vault.traits.TraitsTable;
@@ -64,11 +65,28 @@ public record RunningNodes(ClusterSnapshot snapshot) {
                 .standbysCanCrash()) {
             return Optional.of("%s runs %s".formatted(node.name(), node.version()));
         }
+        return whySilent(node)
+                .map(why ->
+                        "%s gives your token no answer of its own (%s)"
+                                .formatted(node.name(), why));
+    }
+
+    /// Returns true if a standby gives no answer of its own, although its version could and Reseat has asked it.
+    public boolean anyStandbySilent() {
+        if (!snapshot.traits().byVersion().offersNodeByNode() || snapshot.limitedToken()) {
+            return false;
+        }
+        boolean allForward = !snapshot.traits().offersNodeByNode();
+        return allForward
+                || all().stream()
+                        .filter(n -> !n.active() && n.way() == Node.Way.OWN)
+                        .anyMatch(n -> whySilent(n).isPresent());
+    }
+
+    private Optional<String> whySilent(Node node) {
         return snapshot.external().hosts().stream()
                 .filter(host -> node.asked().equals(host.asked()) && !host.answers())
                 .findFirst()
-                .map(host ->
-                        "%s gives your token no answer of its own (%s)"
-                                .formatted(node.name(), host.unread()));
+                .map(ExternalMounts.Host::unread);
     }
 }

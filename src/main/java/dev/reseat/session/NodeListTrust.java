@@ -1,5 +1,6 @@
 package dev.reseat.session;
 
+import dev.reseat.reload.RunningNodes;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.ServerTime;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Decides whether a list of nodes may be taken as whole. For some seconds after a failover, the new active node lists only some of
 /// its standbys, and the others look stopped. So a list that raft doesn't confirm counts only once that node has served for a while.
-/// So does a list with a standby that forwards, because it may answer for itself a moment later. Thread-safe.
+/// So does a list with a standby that gives no answer of its own, because it may give one a moment later. Thread-safe.
 final class NodeListTrust {
 
     /// Three heartbeats. OpenBao 2.7.2 has taken up to 4.4 s.
@@ -49,7 +50,7 @@ final class NodeListTrust {
     }
 
     /// Finds the active node, if a node seems stopped, if nodes can take turns here and raft doesn't confirm their list, or if a
-    /// standby forwards.
+    /// standby gives no answer of its own.
     private static Optional<Node> unconfirmed(ClusterSnapshot now) {
         if (!(now.nodes() instanceof Part.Known<List<Node>>(var nodes, _))) {
             return Optional.empty();
@@ -59,8 +60,8 @@ final class NodeListTrust {
         boolean seemsStopped =
                 !now.unlisted().isEmpty()
                         || nodes.stream().anyMatch(n -> n.absent() && !n.seal().closed());
-        boolean ready = now.raft().known().isPresent() && !now.external().anyForwards();
-        if (!seemsStopped && (ready || !now.traits().offersNodeByNode())) {
+        boolean mayLackNodes = now.traits().offersNodeByNode() && now.raft().known().isEmpty();
+        if (!seemsStopped && !mayLackNodes && !new RunningNodes(now).anyStandbySilent()) {
             return Optional.empty();
         }
         return now.active().filter(n -> n.failure().isEmpty() && n.way() == Node.Way.OWN);
@@ -122,7 +123,7 @@ final class NodeListTrust {
                                 .formatted(
                                         l.node(),
                                         l.stamp() == null ? "may have" : "has",
-                                        now.external().anyForwards()
+                                        new RunningNodes(now).anyStandbySilent()
                                                 ? "its standbys may not be ready"
                                                 : "its list may lack standbys that run",
                                         Math.max(1, l.longestWait().toSeconds())));

@@ -60,7 +60,8 @@ public enum Scope {
         if (wanted.isPresent()) {
             return wanted.get() == NODE_BY_NODE;
         }
-        return now.snapshot().traits().standbysCanCrash()
+        // Right after a failover, all standbys may forward as if they ran no plugins.
+        return now.snapshot().traits().byVersion().standbysCanCrash()
                 && !now.snapshot().onlyGlobal()
                 && (version != null || hasExternal(target, now));
     }

@@ -6,6 +6,7 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
+import dev.reseat.reload.RunningNodes;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.Ledger;
@@ -298,7 +299,7 @@ public final class Session {
         if (doubt.isPresent()) {
             waiting.accept(doubt.get());
             shared.runs().pause(nodeList.remaining(now));
-            if (now.external().anyForwards()) {
+            if (new RunningNodes(now).anyStandbySilent()) {
                 // The standbys' last answers would outlast the wait.
                 connection.cluster().clearCaches();
             }

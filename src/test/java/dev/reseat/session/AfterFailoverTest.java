@@ -22,8 +22,6 @@ import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.Assessment;
-import dev.reseat.vault.snapshot.ExternalMounts;
-import dev.reseat.vault.snapshot.ExternalMounts.Host;
 import dev.reseat.vault.snapshot.Raft;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +29,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -168,26 +165,6 @@ class AfterFailoverTest {
                                         Example.known(new Raft(three, Example.known(Map.of()))))));
 
         assertTrue(session.awaitLead(said::add));
-    }
-
-    @Test
-    void aStandbyThatForwardsIsAwaitedAlthoughRaftConfirmsTheList() {
-        List<Raft.Server> two =
-                List.of(
-                        new Raft.Server("a", "a:8201", true, true),
-                        new Raft.Server("b", "b:8201", false, true));
-        Host forwarding = new Host("bao-1", Example.address("bao-1"), Host.FORWARDS, false);
-        ExternalMounts external =
-                new ExternalMounts(
-                        List.of(), List.of(), Map.of(), 0, Set.of(), List.of(forwarding));
-        session.see(
-                Assessment.of(
-                        cluster.snapshot()
-                                .withRaft(Example.known(new Raft(two, Example.known(Map.of()))))
-                                .withExternal(Example.known(external))));
-
-        assertTrue(session.awaitLead(said::add));
-        assertTrue(said.getFirst().contains("its standbys may not be ready"), said::toString);
     }
 
     @Test

@@ -265,7 +265,8 @@ public final class ExternalMountsReader {
                 // It runs no plugins now, so a reload misses nothing there.
                 // But it may have failed to start them.
                 silent.add(node);
-                unlisted.putIfAbsent(node, Host.FORWARDS);
+                unlisted.putIfAbsent(
+                        node, "the node forwards requests instead of answering for itself");
             }
             case VaultFailure.Unreachable _,
                     VaultFailure.TimedOut _,

@@ -359,14 +359,15 @@ public record SnapshotReader(
 
     private Part<List<Node>> nodesAndTheirWays() {
         StandbyReads standbys = new StandbyReads(connection.client());
-        ServerTraits assumed = TraitsTable.of(traits().product(), traits().version());
+        ServerTraits assumed = traits().byVersion();
         Part<List<Node>> found =
                 nodes.partAfterCheck(clock, listed -> standbys.askAhead(assumed, listed));
         found.known().orElse(List.of()).stream().filter(Node::active).forEach(this::followVersion);
         ServerTraits now = traits();
-        ServerTraits byVersion = TraitsTable.of(now.product(), now.version());
         sharedTraits.compareAndSet(
-                now, standbys.correct(byVersion, found.known().orElse(List.of()), connection.at()));
+                now,
+                standbys.correct(
+                        now.byVersion(), found.known().orElse(List.of()), connection.at()));
         return found;
     }
 

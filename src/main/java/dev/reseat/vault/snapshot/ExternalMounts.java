@@ -59,15 +59,7 @@ public record ExternalMounts(
     /// @param asked the address in its rows; null if it wasn't asked
     /// @param unread why rows of it are missing, as a clause; empty if its lists were read
     /// @param answers false if it gives this token no answer of its own
-    public record Host(String name, @Nullable NodeAddress asked, String unread, boolean answers) {
-        public static final String FORWARDS =
-                "the node forwards requests instead of answering for itself";
-    }
-
-    /// Returns true if a standby that could answer for itself has forwarded instead.
-    public boolean anyForwards() {
-        return hosts.stream().anyMatch(host -> host.unread().equals(Host.FORWARDS));
-    }
+    public record Host(String name, @Nullable NodeAddress asked, String unread, boolean answers) {}
 
     /// One mount at one node.
     ///

@@ -181,6 +181,11 @@ public record ServerTraits(
                 || (noBackend && standbys == Standbys.ANSWER_FOR_THEMSELVES);
     }
 
+    /// Returns what product and version suggest, whatever the standbys have been seen to do.
+    public ServerTraits byVersion() {
+        return TraitsTable.of(product, version);
+    }
+
     /// Returns a copy for a server whose standbys behave differently than its version suggests, for example with
     /// `disable_standby_reads`.
     public ServerTraits withStandbys(Standbys seen) {
