@@ -26,6 +26,7 @@ public final class MemoryJournal implements Journal {
     private @Nullable ReloadPlan plan;
     private long failsFrom = Long.MAX_VALUE;
     private @Nullable Class<? extends ReloadEvent> unwritable;
+    private Runnable atIntent = () -> {};
     private boolean begins = true;
     private boolean leased;
 
@@ -39,6 +40,11 @@ public final class MemoryJournal implements Journal {
     public synchronized MemoryJournal breakAt(Class<? extends ReloadEvent> event) {
         unwritable = event;
         return this;
+    }
+
+    /// Runs an action when a step's intent is written, so after its checks and before its request.
+    public synchronized void atIntent(Runnable action) {
+        atIntent = action;
     }
 
     /// Refuses every run.
@@ -175,6 +181,9 @@ public final class MemoryJournal implements Journal {
                     throw new IllegalStateException("an event can't be written");
                 }
                 written.add(new Written(event, durable));
+                if (event instanceof ReloadEvent.Intended) {
+                    atIntent.run();
+                }
             }
         }
 

@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// The checks before a step share one wave of readings. None of them is dropped or older for that.
@@ -43,6 +44,14 @@ class StepChecksTest {
     private final SimulatedRun stage = new SimulatedRun();
     private final ReloadPlan plan = SimulatedRun.local(1);
     private final ScriptedCluster cluster = stage.cluster(plan);
+
+    /// The calls of the checks. The request doesn't mark their end, because a watcher starts to read beside it.
+    private List<String> checks = List.of();
+
+    @BeforeEach
+    void keepTheCallsOfTheChecks() {
+        stage.journal.atIntent(() -> checks = cluster.calls());
+    }
 
     private Stop.Code stop(ReloadRun run) {
         return run.stopped().orElseThrow().code();
@@ -150,11 +159,7 @@ class StepChecksTest {
 
         assertEquals(Word.VERIFIED, SimulatedRun.word(stage.run(cluster, plan)));
         assertEquals(3, beforeReload("token"));
-        assertEquals("nodes", lastBeforeReload());
-    }
-
-    private String lastBeforeReload() {
-        return cluster.calls().stream().takeWhile(c -> !c.startsWith("reload")).toList().getLast();
+        assertEquals("nodes", checks.getLast());
     }
 
     @Test
@@ -188,7 +193,7 @@ class StepChecksTest {
 
         assertEquals(Word.VERIFIED, SimulatedRun.word(stage.run(cluster, plan)));
         assertEquals(1, beforeReload("token"));
-        assertEquals("nodes", lastBeforeReload());
+        assertEquals("nodes", checks.getLast());
     }
 
     @Test
