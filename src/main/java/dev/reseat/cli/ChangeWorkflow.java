@@ -4,11 +4,13 @@ import dev.reseat.cli.Output.Tone;
 import dev.reseat.history.PlanExport;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
+import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.plan.PluginChange;
@@ -31,12 +33,15 @@ import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 
 /// Takes one change from its plan to its verdict: show, ask, rehearse, apply and report. The session decides each step.
 final class ChangeWorkflow {
@@ -244,14 +249,25 @@ final class ChangeWorkflow {
         if (causeStays && !options.accepted.contains(Check.Code.FAILS_ON_NODE.name())) {
             printAdvice(plan);
         }
-        if (!options.accepted.contains(Check.Code.NEIGHBOR_CANNOT_START.name())) {
+        if (plan.says(Check.Code.FILE_REPLACED)
+                && !options.accepted.contains(Check.Code.FILE_REPLACED.name())) {
+            Set<MountPath> planned =
+                    plan.mounts().stream().map(PlannedMount::path).collect(Collectors.toSet());
+            NextCommands.printAll(
+                    call,
+                    where,
+                    session,
+                    now,
+                    advice -> !Collections.disjoint(advice.mounts(), planned));
+        } else if (!options.accepted.contains(Check.Code.NEIGHBOR_CANNOT_START.name())) {
             session.along(now, plan)
                     .ifPresent(move ->
                             new OtherPlan(call, options, rehearse, now)
                                     .print(
                                             "MOVE_ALONG",
                                             "Move all mounts that would go down, in one request",
-                                            move));
+                                            move,
+                                            ManualStep.comparisons(session.draft(now, move))));
         }
         review(plan);
         boolean rehearses = rehearse ? rehearsable(plan) : session.wantsRehearsal(plan);
@@ -479,8 +495,15 @@ final class ChangeWorkflow {
 
         session.read();
         ReloadPlan after = session.plan(plan.choice());
+        // Without a result, the comparison of sums is the check that is left.
         PlanText.rehearsed(
-                after.checks().stream().filter(c -> !plan.checks().contains(c)).toList(), out);
+                after.checks().stream()
+                        .filter(c ->
+                                !plan.checks().contains(c)
+                                        || (c.code() == Check.Code.NEEDS_NEW_FILE
+                                                && after.says(Check.Code.START_UNKNOWN)))
+                        .toList(),
+                out);
         review(after);
         Optional<Refusal> changed = Session.objectionAfterRehearsal(plan, after);
         if (changed.isPresent()) {

@@ -29,6 +29,7 @@ import dev.reseat.session.Session;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import java.util.ArrayList;
@@ -206,7 +207,10 @@ record NextCommands(
                     lead(next, all) + next.purpose() + ":");
             next.before().stream()
                     .filter(act -> !next.recommended() && act.kind() == ManualStep.Kind.CHECK_FILES)
-                    .forEach(act -> out.say("  First: " + act.text()));
+                    .forEach(act -> {
+                        out.say("  First: " + act.text());
+                        act.command().lines().forEach(line -> out.say("    " + line));
+                    });
             out.say("  " + next.command().text());
             if (next.overrides()) {
                 out.say(
@@ -288,9 +292,14 @@ record NextCommands(
     private Next next(NextSteps.Offer offer) {
         Kind kind = offer.kind();
         ShellCommand command =
-                namesRun(offer.step())
-                        ? ofRun(offer.step())
-                        : ofMounts((NextStep) offer.step(), steps().recommends(offer));
+                switch (offer.step()) {
+                    case NextConnectionMove move ->
+                            kind == Kind.MOVE ? ofConnections(move.target()) : ofRun(move);
+                    case NextStep step ->
+                            namesRun(step)
+                                    ? ofRun(step)
+                                    : ofMounts(step, steps().recommends(offer));
+                };
         boolean despiteReports =
                 kind == Kind.CONTINUE && run().filter(r -> r.reports().unconfirmed()).isPresent();
         if (despiteReports) {
@@ -317,10 +326,7 @@ record NextCommands(
     }
 
     /// A retry of the run could name other mounts than the engines whose connections open again.
-    private boolean namesRun(FollowUp step) {
-        if (step instanceof NextConnectionMove) {
-            return true;
-        }
+    private boolean namesRun(NextStep step) {
         return List.of(Kind.RETRY, Kind.CONTINUE, Kind.GO_BACK).contains(step.kind())
                 && advice.possible().contains(step)
                 && run().filter(run -> !ConnectionRules.proposed(step, run)).isPresent();
@@ -342,6 +348,14 @@ record NextCommands(
             at(reload.namedNodes(), command);
         }
         return paced(command);
+    }
+
+    private ShellCommand ofConnections(ReloadTarget.Connections move) {
+        return call.withTarget(
+                call.command("reload")
+                        .option("--plugin", move.plugin())
+                        .option("--type", EnumOptions.of(PluginType.DATABASE))
+                        .option("--to", move.version()));
     }
 
     private ShellCommand ofMounts(NextStep step, boolean recommended) {

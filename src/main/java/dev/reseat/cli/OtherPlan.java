@@ -3,12 +3,14 @@ package dev.reseat.cli;
 import dev.reseat.cli.Output.Tone;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.session.ChoiceBuilder;
 import dev.reseat.session.Scope;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import java.util.List;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Prints the command for another reload, in place of one that can't work as it is.
@@ -17,9 +19,13 @@ record OtherPlan(Invocation call, ApprovalOptions approval, boolean rehearse, As
     /// Prints it as the only next step.
     ///
     /// @param kind for scripts
-    void print(String kind, String purpose, ReloadChoice choice) {
+    void print(String kind, String purpose, ReloadChoice choice, List<ManualStep> before) {
         ShellCommand command = command(choice);
         Output out = call.output();
+        for (ManualStep manual : before) {
+            out.say("First: " + manual.text());
+            manual.command().lines().forEach(line -> out.say("  " + line));
+        }
         out.say(Tone.STRONG, "Next: " + purpose + ":");
         out.say("  " + command.text());
         ObjectNode next =
@@ -30,7 +36,12 @@ record OtherPlan(Invocation call, ApprovalOptions approval, boolean rehearse, As
                         .put("recommended", true)
                         .put("command", command.text());
         command.arguments().forEach(next.putArray("arguments")::add);
-        next.putArray("before");
+        ArrayNode listed = next.putArray("before");
+        before.forEach(manual ->
+                listed.addObject()
+                        .put("kind", manual.kind().name())
+                        .put("text", manual.text())
+                        .put("command", manual.command().isEmpty() ? null : manual.command()));
     }
 
     private ShellCommand command(ReloadChoice choice) {

@@ -106,8 +106,7 @@ final class StatusCommand extends Subcommand {
             case LAST_RELOAD_FAILED -> mountCount("Last reload failed", now.failed());
             case CANNOT_SAVE -> mountCount("Can’t save", now.unsaved());
             case NOT_IN_CATALOG -> "The catalog lacks a version that mounts are set to.";
-            case FILE_REPLACED ->
-                    "Another version has taken the file of one that mounts are set to.";
+            case FILE_REPLACED -> "Another version may have taken the file of one that is in use.";
             case NODE_DOWN -> "A node is sealed or stopped.";
             case UNREAD ->
                     "Not everything could be checked."
@@ -211,7 +210,7 @@ final class StatusCommand extends Subcommand {
                 List.of(
                         text(mount, "path"),
                         text(mount, "plugin"),
-                        words(state),
+                        words(state) + (state.equals("FILE_REPLACED") ? "?" : ""),
                         text(mount, "why")));
     }
 

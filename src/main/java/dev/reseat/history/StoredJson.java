@@ -86,7 +86,7 @@ final class StoredJson {
                       "mounts": {"accessor": "", "pinned": "", "overridesPin": false, "testRead": null},
                       "nodes": {"needsRestart": false, "sharing": 0, "standsFor": ""},
                       "steps": {"pin": false},
-                      "connections": {"failed": false},
+                      "connections": {"failed": false, "rival": null},
                       "checks": {"fails": false, "rehearsal": null, "command": "", "code": "OTHER", "nodes": []}
                     }
                     """);
@@ -241,6 +241,7 @@ final class StoredJson {
             for (JsonNode earlier : move.path("earlier")) {
                 if (earlier instanceof ObjectNode connection) {
                     change.of(connection, "failed", move.booleanNode(false));
+                    change.of(connection, "rival", move.nullNode());
                 }
             }
             change.of(move, "leftOut", MAPPER.createArrayNode());

@@ -145,10 +145,12 @@ public record Check(
         NOT_IN_CATALOG,
         /// Two catalog entries use one file with different checksums.
         SHARED_FILE,
-        /// A higher version has taken the file of a mount that works. The plan is sent only if the user overrides this.
+        /// The file of a mount or connection that works may hold another build. The plan is sent only if the user overrides this.
         FILE_REPLACED,
         /// A new build has the file name of the one that runs, so a node may still have the old one there.
         NEEDS_NEW_FILE,
+        /// A build from a shared file runs already on the named nodes. A start may join that process, and then reads no file.
+        JOINS_PROCESS,
         FAILURE_STAYS_DOWN,
         STOPS_AT_FIRST_FAILURE,
         /// A disable or move of a mount hasn't finished, so it stays down whatever the reload does.

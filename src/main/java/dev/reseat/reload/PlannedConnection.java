@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param verifies false if the server opens it without testing it
 /// @param starts the build with which it opens again; null if that is unknown or not in the catalog
 /// @param failed true if it has failed or got no answer with that build, and hasn't connected since
+/// @param rival as in [PlannedMount]
 public record PlannedConnection(
         Config config,
         String plugin,
@@ -25,7 +26,8 @@ public record PlannedConnection(
         String pinned,
         boolean verifies,
         @Nullable PluginBuild starts,
-        boolean failed) {
+        boolean failed,
+        @Nullable PluginBuild rival) {
     public boolean read() {
         return !plugin.isEmpty();
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param pinned the version that a pin decided when the plan was made; empty if none did
 /// @param overridesPin true if its own version wins over a pin (Vault Enterprise)
 /// @param testRead a read that shows whether it works; null if the user named none
-/// @param rival the higher version that was registered with the file of the build that it starts; null if there was none
+/// @param rival the highest other build that was registered with the file of the one that it starts; null if there was none
 public record PlannedMount(
         MountPath path,
         String plugin,

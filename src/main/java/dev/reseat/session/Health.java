@@ -29,7 +29,7 @@ public record Health(Assessment now) {
         CANNOT_SAVE,
         /// The catalog lacks the version that a mount starts next.
         NOT_IN_CATALOG,
-        /// A higher version has taken the file of the one that a mount starts next.
+        /// The file of the version that a mount or database connection starts next may hold another build.
         FILE_REPLACED,
         /// A node is sealed, or neither Reseat nor the active node hears from it.
         NODE_DOWN,

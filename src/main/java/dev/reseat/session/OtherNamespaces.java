@@ -73,8 +73,8 @@ public final class OtherNamespaces {
                     add(row.mount(), Health.Concern.LAST_RELOAD_FAILED);
             case MountState.NoCatalogRow _ -> add(row.mount(), Health.Concern.NOT_IN_CATALOG);
             case MountState.InOrder _
-                    when now.replaced()
-                            .by(NextStart.of(row.asMount(), snapshot.catalog()))
+                    when now.files()
+                            .doubt(NextStart.of(row.asMount(), snapshot.catalog()))
                             .isPresent() ->
                     add(row.mount(), Health.Concern.FILE_REPLACED);
             default -> {}

@@ -12,7 +12,6 @@ import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.Ledger;
 import dev.reseat.reload.advice.Repair;
 import dev.reseat.reload.advice.RunSeries;
-import dev.reseat.reload.advice.SharedFiles;
 import dev.reseat.reload.adviser.Adviser;
 import dev.reseat.reload.adviser.ClusterAdvice;
 import dev.reseat.reload.adviser.MountAdvice;
@@ -26,6 +25,7 @@ import dev.reseat.reload.plan.Planner;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.plan.RehearsalLimits;
 import dev.reseat.reload.plan.StrandedMounts;
+import dev.reseat.reload.plan.WayBackChecks;
 import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
@@ -763,10 +763,10 @@ public final class Session {
                 && Repair.spreadBy(plan, now.with(failures.known()), _ -> false).isPresent();
     }
 
-    /// Returns true if a plan returns to a version whose file was overwritten, and a rehearsal is allowed. Only that can tell
+    /// Returns true if a plan returns to a version whose file is shared, and a rehearsal is allowed. Only that can tell
     /// whether the file is restored.
     public boolean wantsRehearsal(ReloadPlan plan) {
-        return rehearsalAllowed(plan) && SharedFiles.risksWorkingMount(newest(), plan);
+        return rehearsalAllowed(plan) && WayBackChecks.risksWorkingMount(newest(), plan);
     }
 
     /// Checks an ended run again. Changes nothing. Blocks.

@@ -39,7 +39,7 @@ final class StandingFailures {
     private final Runs runs;
     private final InstantSource clock;
     private final Instant opened;
-    private final RestartedRows restarted;
+    private final FileStarts starts;
 
     /// A change that was seen once holds, whatever the cluster shows later.
     private final Map<FailedReload, Change> changes = new HashMap<>();
@@ -61,7 +61,7 @@ final class StandingFailures {
         this.runs = runs;
         this.clock = clock;
         this.opened = opened;
-        this.restarted = new RestartedRows(connection, runs);
+        this.starts = new FileStarts(connection, runs);
     }
 
     /// Returns the result of the last update.
@@ -121,7 +121,7 @@ final class StandingFailures {
                         doubts,
                         memory.unreadSince(clock.instant().minus(FailedReload.RECENT)),
                         memory.unreadSince(Instant.MIN),
-                        restarted.of(snapshot));
+                        starts.of(snapshot));
     }
 
     private Change change(FailedReload failure) {

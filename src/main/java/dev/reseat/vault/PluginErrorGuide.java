@@ -82,6 +82,8 @@ public final class PluginErrorGuide {
         OTHER_SUM,
         /// The program has started, and reports a trouble of its own.
         PLUGINS_OWN,
+        /// The program has passed the check of its sum, and has ended.
+        ENDED,
         /// The error is about the node, and says nothing about the plugin.
         LEAD_LOST,
         /// No reload starts this build on a standby.
@@ -284,15 +286,17 @@ public final class PluginErrorGuide {
                             "Register it with the version that it reports."),
                     // the Go runtime
                     new Known(
-                            "panic: |segmentation fault|SIGSEGV",
-                            "The program crashed, which is a fault of the plugin.",
-                            "Use another build, and send the server’s log to the plugin’s authors."),
+                                    "panic: |segmentation fault|SIGSEGV",
+                                    "The program crashed, which is a fault of the plugin.",
+                                    "Use another build, and send the server’s log to the plugin’s authors.")
+                            .is(Fault.ENDED),
                     // hashicorp/vault#3483, sethvargo/vault-secrets-gen#39
                     new Known(
-                            "unrecognized remote plugin message|plugin exited before we could connect",
-                            "The program ended before it spoke to the server, or printed something else first.",
-                            "On that node, run ldd on {path}: a library may be missing. If the server locks its memory, also run"
-                                    + " sudo setcap cap_ipc_lock=+ep on it. Otherwise, start it by hand as the server’s user and read its first line."),
+                                    "unrecognized remote plugin message|plugin exited before we could connect",
+                                    "The program ended before it spoke to the server, or printed something else first.",
+                                    "On that node, run ldd on {path}: a library may be missing. If the server locks its memory, also run"
+                                            + " sudo setcap cap_ipc_lock=+ep on it. Otherwise, start it by hand as the server’s user and read its first line.")
+                            .is(Fault.ENDED),
                     // hashicorp/vault, builtin/plugin/backend.go
                     new Known(
                             "mismatch on mounted backend and plugin backend|unknown service",
@@ -413,7 +417,16 @@ public final class PluginErrorGuide {
 
     /// Returns true if the cure is the very file that the catalog names, and not another build.
     public static boolean needsRegisteredFile(String words) {
-        return fileMissing(words) || is(Fault.OTHER_SUM, words);
+        return fileMissing(words) || wrongSum(words);
+    }
+
+    public static boolean wrongSum(String words) {
+        return is(Fault.OTHER_SUM, words);
+    }
+
+    /// Returns true if the error of one mount's start comes from its program. The server checks the sum first.
+    public static boolean programRan(String words) {
+        return is(Fault.ENDED, words) || (mayBePluginsOwn(words) && !PluginProgram.missing(words));
     }
 
     /// Finds the part of a server's words that names a known cause.

@@ -59,6 +59,8 @@ public final class LivingCluster extends PartialCluster {
 
     public static final MountPath ENGINE = new MountPath("db/");
 
+    private static final List<String> NODES = List.of("bao-0", "bao-1", "bao-2");
+    private static final String WRONG_SUM = "checksums did not match";
     private static final Duration PROBE_LIMIT = Duration.ofSeconds(10);
 
     /// What [Plans#NEW] does on a node.
@@ -104,10 +106,12 @@ public final class LivingCluster extends PartialCluster {
     private boolean writing;
     private boolean showsPrograms;
     private boolean electing;
+    private boolean ownErrors;
     private final Set<String> crashedOn = new HashSet<>();
     private final Map<String, DatabaseConnection> connections = new TreeMap<>();
     private String pin = "";
-    private boolean sharesFile;
+    private final SharedProgram shared = new SharedProgram();
+    private final Set<String> closed = new HashSet<>();
     private final List<String> exposed = new ArrayList<>();
 
     public LivingCluster(ServerTraits traits, int mounts, FakeClock clock) {
@@ -156,6 +160,12 @@ public final class LivingCluster extends PartialCluster {
         showsPrograms = true;
     }
 
+    /// Lets a plugin that fails to initialize say so. Otherwise each failure reads like a wrong file.
+    public synchronized LivingCluster tellingCauses() {
+        ownErrors = true;
+        return this;
+    }
+
     /// Lets clients write or pause. While they write, a standby that has crashed does so again at each start with its cause.
     public synchronized void clientsWrite(boolean now) {
         writing = now;
@@ -193,11 +203,47 @@ public final class LivingCluster extends PartialCluster {
         Stream.of(names).forEach(name -> open(name, Plans.OLD.version(), true));
     }
 
+    /// Adds the engine `db/` with one connection, which no pin decides for.
+    public synchronized void addConnection(String name, PluginBuild build) {
+        open(name, build.version(), opens(build.version()));
+    }
+
+    /// Only Vault tells what a connection runs.
     private void open(String name, String version, boolean works) {
+        String running = works ? version : "";
         connections.put(
                 name,
                 new DatabaseConnection(
-                        ENGINE, name, "pg", pin.isEmpty() ? version : "", works ? version : ""));
+                        ENGINE,
+                        name,
+                        "pg",
+                        pin.isEmpty() ? version : "",
+                        traits.pins() ? running : null));
+        closed.remove(name);
+        if (!works) {
+            closed.add(name);
+        }
+    }
+
+    private String setTo(String connection) {
+        return pin.isEmpty() ? Objects.requireNonNull(connections.get(connection)).version() : pin;
+    }
+
+    private boolean opens(String version) {
+        PluginBuild build = Example.build(version);
+        return program(active, build) == Program.WORKS
+                && (!shared.inUse() || (isRegistered(build) && shared.at(active).equals(build)));
+    }
+
+    /// Closes all connections, as a reload of their engine does.
+    private void closeConnections() {
+        closed.addAll(connections.keySet());
+        restartProcesses();
+    }
+
+    @Override
+    public synchronized Part<List<String>> listConnections(NodeAddress node, MountPath engine) {
+        return withToken(List.copyOf(connections.keySet()));
     }
 
     /// Returns true if a standby has crashed, and doesn't run again yet.
@@ -222,20 +268,46 @@ public final class LivingCluster extends PartialCluster {
             }
         }
         connections.values().stream()
-                .filter(c -> "".equals(c.running()))
+                .filter(c -> closed.contains(c.name()))
                 .forEach(c -> broken.add(c.label()));
         return broken;
     }
 
-    /// Registers both builds with one file, which holds the new one.
-    public synchronized void overwriteOldProgram() {
-        sharesFile = true;
-        withoutOld.addAll(List.of("bao-0", "bao-1", "bao-2"));
+    /// Registers both builds with one file, and puts a build there. What runs goes on.
+    ///
+    /// @param nodes none for all
+    public synchronized void putFile(PluginBuild build, String... nodes) {
+        if (!shared.inUse()) {
+            NODES.forEach(node -> shared.put(node, Plans.OLD));
+            restartProcesses();
+        }
+        (nodes.length == 0 ? NODES : List.of(nodes)).forEach(node -> shared.put(node, build));
+        restartProcesses();
     }
 
-    /// Brings the old program back, and leaves the catalog and the mounts as they are.
-    public synchronized void restoreOldProgram() {
-        withoutOld.clear();
+    public synchronized PluginBuild fileAt(String node) {
+        return shared.at(node);
+    }
+
+    /// The next request to a mount or connection starts the build that it had, if its process has ended.
+    private void restartProcesses() {
+        for (String node : NODES) {
+            set.keySet().stream()
+                    .filter(mount ->
+                            !dead.contains(node + mount) && isRegistered(runs(node, mount)))
+                    .forEach(mount -> shared.start(node, runs(node, mount)));
+        }
+        List.copyOf(closed).forEach(name -> open(name, setTo(name), opens(setTo(name))));
+    }
+
+    private boolean isRegistered(PluginBuild build) {
+        return catalog.stream().anyMatch(row -> row.build().equals(build));
+    }
+
+    public synchronized void register(PluginBuild build) {
+        unregister(build);
+        catalog.add(Example.row("docs/", "docs", build));
+        restartProcesses();
     }
 
     /// Lists the places at which a mount was still down on a standby when it could save again, as `bao-1 docs-0/`.
@@ -300,6 +372,7 @@ public final class LivingCluster extends PartialCluster {
 
     private boolean works(String node, String mount) {
         return !dead.contains(node + mount)
+                && shared.runs(node, runs(node, mount))
                 && List.of(Program.WORKS, Program.MIGRATES)
                         .contains(program(node, runs(node, mount)));
     }
@@ -341,20 +414,32 @@ public final class LivingCluster extends PartialCluster {
         troubles.remove(node);
         unlisted.remove(node);
         unsaved.removeIf(place -> place.startsWith(node));
-        set.keySet().forEach(mount -> missed.remove(node + mount));
-        started.put(node, clock.now());
-        set.keySet().forEach(mount -> start(node, mount, false));
+        startAll(node);
     }
 
     /// Makes a node active, which starts every mount as it is set.
     public synchronized void lead(String node) {
         active = node;
-        started.put(node, clock.now());
         unsaved.clear();
+        startAll(node);
+    }
+
+    private void startAll(String node) {
+        started.put(node, clock.now());
+        set.keySet().forEach(mount -> missed.remove(node + mount));
+        shared.endAll(node);
         set.keySet().forEach(mount -> start(node, mount, false));
+        if (node.equals(active)) {
+            closeConnections();
+        }
     }
 
     public synchronized void tune(String mount, String version) {
+        if (traits.othersRunPlugins() && !traits.standbyLearnsTune()) {
+            NODES.stream()
+                    .filter(node -> !node.equals(active))
+                    .forEach(node -> missed.put(node + mount, setTo(node, mount)));
+        }
         set.put(mount, version);
     }
 
@@ -413,19 +498,7 @@ public final class LivingCluster extends PartialCluster {
         ClusterSnapshot read =
                 Example.snapshot(traits, mounts, List.copyOf(catalog))
                         .withNodes(Example.known(nodes()));
-        if (sharesFile) {
-            read =
-                    read.withCatalog(
-                            read.catalog()
-                                    .map(c ->
-                                            c.with(
-                                                    catalog.stream()
-                                                            .collect(
-                                                                    Collectors.toMap(
-                                                                            row -> row,
-                                                                            _ -> "docs")),
-                                                    Set.of())));
-        }
+
         if (datesNodes) {
             read =
                     new ClusterSnapshot(
@@ -446,6 +519,20 @@ public final class LivingCluster extends PartialCluster {
         }
         if (!connections.isEmpty()) {
             read = withDatabase(read);
+        }
+        if (shared.inUse()) {
+            read =
+                    read.withCatalog(
+                            read.catalog()
+                                    .map(c ->
+                                            c.with(
+                                                    c.plugins().stream()
+                                                            .filter(row -> !row.builtin())
+                                                            .collect(
+                                                                    Collectors.toMap(
+                                                                            row -> row,
+                                                                            Plugin::name)),
+                                                    Set.of())));
         }
         if (electing) {
             read = read.withNodes(new Part.Unreadable<>(Example.refused()));
@@ -483,16 +570,19 @@ public final class LivingCluster extends PartialCluster {
             return RecordedCalls.DONE;
         }
         String name = request.path().substring(request.path().lastIndexOf('/') + 1);
-        String version = pin.isEmpty() ? named : pin;
-        boolean works = program(active, Example.build(version)) == Program.WORKS;
-        if (works || !pin.isEmpty()) {
+        boolean resets = request.path().contains("/reset/");
+        String version = resets ? setTo(name) : named;
+        boolean works = opens(version);
+        if (works || resets) {
             open(name, version, works);
         }
         if (works) {
             return RecordedCalls.DONE;
         }
         failedReloads.add(active + " " + version);
-        return new Answer.Failed(500, "unable to create database instance", List.of());
+        String cause =
+                shared.inUse() && isRegistered(Example.build(version)) ? ": " + WRONG_SUM : "";
+        return new Answer.Failed(500, "unable to create database instance" + cause, List.of());
     }
 
     @Override
@@ -511,7 +601,7 @@ public final class LivingCluster extends PartialCluster {
                                 new MountLocation(Namespace.ROOT, new MountPath(mount)),
                                 "docs",
                                 runs(node.name(), mount),
-                                dead.contains(node.name() + mount) ? "backend is nil" : "",
+                                down(node.name(), mount),
                                 unsaved.contains(node.name() + mount),
                                 "",
                                 setTo(node.name(), mount));
@@ -522,6 +612,13 @@ public final class LivingCluster extends PartialCluster {
             }
         }
         return new ExternalMounts(rows, List.of());
+    }
+
+    private String down(String node, String mount) {
+        if (dead.contains(node + mount)) {
+            return "backend is nil";
+        }
+        return shared.runs(node, runs(node, mount)) ? "" : WRONG_SUM;
     }
 
     /// Plans to move all mounts to [Plans#NEW], on every node that runs plugins.
@@ -549,8 +646,13 @@ public final class LivingCluster extends PartialCluster {
     /// @return false if the program is missing, or fails
     private boolean start(String node, String mount, boolean reload) {
         PluginBuild build = Example.build(setTo(node, mount));
-        boolean registered = catalog.stream().anyMatch(row -> row.build().equals(build));
-        Program program = registered ? program(node, build) : Program.MISSING;
+        if (reload && !dead.contains(node + mount)) {
+            shared.end(node, runs(node, mount));
+        }
+        Program program =
+                isRegistered(build) && shared.start(node, build)
+                        ? program(node, build)
+                        : Program.MISSING;
         if (program == Program.FAILS_TO_INITIALIZE
                 && !(reload && node.equals(active) && traits.othersRunPlugins())) {
             running.put(node + mount, build);
@@ -561,7 +663,11 @@ public final class LivingCluster extends PartialCluster {
         if (!starts && reload && traits.afterFailure() == ServerTraits.AfterFailure.HEALS) {
             return false;
         }
-        running.put(node + mount, build);
+        if (starts || !shared.inUse()) {
+            running.put(node + mount, build);
+        } else if (!reload) {
+            running.put(node + mount, new PluginBuild("", ""));
+        }
         if (!starts) {
             dead.add(node + mount);
         } else {
@@ -585,7 +691,7 @@ public final class LivingCluster extends PartialCluster {
     }
 
     private List<Node> nodes() {
-        return Stream.of("bao-0", "bao-1", "bao-2")
+        return NODES.stream()
                 .filter(n -> !unlisted.contains(n))
                 .map(n ->
                         troubles.getOrDefault(n, UnaryOperator.identity())
@@ -624,10 +730,12 @@ public final class LivingCluster extends PartialCluster {
         boolean global = request.body().contains("global");
         Map<String, String> errors = new HashMap<>();
         Map<String, String> failed = new TreeMap<>();
+        List<Answer.Item> named = new ArrayList<>();
         for (String mount : mounts) {
             if (tune) {
-                set.put(mount, request.body().replaceAll(".*\"(v[\\d.]+)\".*", "$1"));
-                missed.keySet().removeIf(place -> place.endsWith(mount));
+                tune(mount, request.body().replaceAll(".*\"(v[\\d.]+)\".*", "$1"));
+                missed.keySet()
+                        .removeIf(place -> place.endsWith(mount) && traits.standbyLearnsTune());
                 continue;
             }
             for (Node n : nodes()) {
@@ -639,9 +747,18 @@ public final class LivingCluster extends PartialCluster {
                 if ((asked || global) && !start(n.name(), mount, true)) {
                     errors.put(n.name(), "the plugin of " + mount + " doesn't start");
                     failed.put(n.name(), setTo(n.name(), mount));
-                    answer = asked ? RecordedCalls.failed(mount) : answer;
+                    if (asked) {
+                        named.add(failure(n.name(), mount));
+                        answer = new Answer.Failed(400, "errors occurred", List.copyOf(named));
+                    }
                 }
             }
+        }
+        if (request.body().contains("\"" + ENGINE.value() + "\"") && name(node).equals(active)) {
+            closeConnections();
+        }
+        if (shared.inUse()) {
+            restartProcesses();
         }
         failed.forEach(this::failed);
         if (reporting && global) {
@@ -656,6 +773,19 @@ public final class LivingCluster extends PartialCluster {
             return REDIRECT;
         }
         return lost.contains(requests.size()) ? RecordedCalls.LOST : answer;
+    }
+
+    private Answer.Item failure(String node, String mount) {
+        PluginBuild build = Example.build(setTo(node, mount));
+        String cause = WRONG_SUM;
+        if (!isRegistered(build)) {
+            cause = "plugin not found in the catalog";
+        } else if (ownErrors
+                && program(node, build) == Program.FAILS_TO_INITIALIZE
+                && shared.runs(node, build)) {
+            cause = "the licence has expired";
+        }
+        return new Answer.Item(mount, cause);
     }
 
     private void failed(String node, String version) {
@@ -680,6 +810,9 @@ public final class LivingCluster extends PartialCluster {
                             ? new VaultFailure.TokenRefused(Example.tried())
                             : Example.refused());
         }
+        if (mount.equals(ENGINE)) {
+            return new MountReading.Own(Example.builtin(), "", "");
+        }
         return at.equals(active) || traits.othersRunPlugins()
                 ? new MountReading.Own(runs(at, mount.value()), setTo(at, mount.value()), "")
                 : new MountReading.Forwarded();
@@ -700,6 +833,12 @@ public final class LivingCluster extends PartialCluster {
         }
         if (dead.contains(node + mount)) {
             return RecordedCalls.DOWN;
+        }
+        if (mount.equals(ENGINE)) {
+            return RecordedCalls.SERVES;
+        }
+        if (!shared.runs(node, own.running())) {
+            return new Probe.Down(500, WRONG_SUM);
         }
         return switch (program(node, own.running())) {
             case HANGS -> {

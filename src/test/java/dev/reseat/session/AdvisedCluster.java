@@ -43,7 +43,11 @@ final class AdvisedCluster {
     private final List<Journal.Stored> stored = new ArrayList<>();
 
     AdvisedCluster(ServerTraits traits, int mounts) {
-        cluster = new LivingCluster(traits, mounts, clock).listingEachNode().datingNodes();
+        cluster =
+                new LivingCluster(traits, mounts, clock)
+                        .listingEachNode()
+                        .datingNodes()
+                        .tellingCauses();
     }
 
     Session session() {

@@ -32,7 +32,7 @@ class DownOnStandbysTest {
     private static AdvisedCluster downOn(ServerTraits traits, String... nodes) {
         AdvisedCluster site = new AdvisedCluster(traits, 1);
         site.cluster.loseOldProgram(nodes);
-        site.cluster.restoreOldProgram();
+        site.cluster.registerAll();
         return site;
     }
 

@@ -404,11 +404,13 @@ class NextStepsTest {
     }
 
     @Test
-    void aVersionWhoseFileIsOverwrittenIsNeitherPromisedNorOffered() {
+    void aVersionWhoseFileIsSharedIsNotPromisedAndOfferedOnlyAfterTheComparisonOfSums() {
         assertTrue(promisesWayBack(move("docs-2")));
         assertFalse(promisesWayBack(move("docs")));
-        assertEquals(List.of(), kinds(next("docs", moved("docs"))));
-        assertEquals(List.of(Kind.HEAL), kinds(next("docs", moved("docs", 2), moved("docs", 2))));
+        ManualStep first =
+                next("docs", moved("docs")).of(Kind.GO_BACK).getFirst().before().getFirst();
+        assertEquals(ManualStep.Kind.CHECK_FILES, first.kind());
+        assertTrue(first.command().contains(OLD.sha256()));
     }
 
     @Test

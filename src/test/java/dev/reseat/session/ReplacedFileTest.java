@@ -4,6 +4,7 @@ import static dev.reseat.session.AdvisedCluster.kinds;
 import static dev.reseat.session.AdvisedCluster.overrides;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
@@ -15,15 +16,18 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.reload.adviser.NextSteps.Offer;
 import dev.reseat.session.Health.Concern;
+import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.SharedFiles;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -36,7 +40,12 @@ class ReplacedFileTest {
     private final AdvisedCluster site = new AdvisedCluster(Example.BAO_2_7, 2);
 
     ReplacedFileTest() {
-        site.cluster.overwriteOldProgram();
+        site.cluster.putFile(Plans.NEW);
+    }
+
+    private void newImage() {
+        site.cluster.putFile(Plans.NEW);
+        List.of(ALL).forEach(site.cluster::bringBack);
     }
 
     private ReloadPlan plainReload() {
@@ -105,7 +114,7 @@ class ReplacedFileTest {
 
     @Test
     void theConcernEndsWhenTheLowerVersionStartsAgain() throws Exception {
-        site.cluster.restoreOldProgram();
+        site.cluster.putFile(Plans.OLD);
         site.send(plainReload());
         assertEquals(List.of(), site.concerns());
         assertEquals(List.of(), overrides(plainReload()));
@@ -115,36 +124,36 @@ class ReplacedFileTest {
     void aStartFromBeforeTheRegistrationProvesNothing() throws Exception {
         AdvisedCluster earlier = new AdvisedCluster(Example.BAO_2_7, 1);
         earlier.send(earlier.plan(ReloadScope.LOCAL, null, ALL));
-        earlier.cluster.overwriteOldProgram();
+        earlier.cluster.putFile(Plans.NEW);
         assertEquals(List.of(Concern.FILE_REPLACED), earlier.concerns());
     }
 
     @Test
     void theMoveIsAdvisedAgainIfTheFileIsReplacedAfterSuchAStart() throws Exception {
-        site.cluster.restoreOldProgram();
+        site.cluster.putFile(Plans.OLD);
         site.send(plainReload());
-        site.cluster.loseOldProgram(ALL);
+        newImage();
         assertEquals(NextStep.Kind.MOVE, site.recommended().kind());
     }
 
     /// The sum was registered before the image came.
     @Test
     void aMoveThatCameTooEarlyIsAdvisedAgainOnceTheFileIsReplaced() throws Exception {
-        site.cluster.restoreOldProgram();
-        site.cluster.with(Program.MISSING, ALL);
+        site.cluster.putFile(Plans.OLD);
+
         site.send(site.plan(ReloadScope.LOCAL, Plans.NEW.version(), ALL));
         site.send(site.plan(ReloadScope.LOCAL, Plans.OLD.version(), ALL));
         assertEquals(List.of(), site.concerns());
 
-        site.cluster.with(Program.WORKS, ALL).loseOldProgram(ALL);
+        newImage();
 
         assertEquals(NextStep.Kind.MOVE, site.recommended().kind());
     }
 
     @Test
-    void theConcernEndsWhenTheHigherVersionFails() throws Exception {
+    void theConcernEndsWhenTheHigherVersionFailsOnItsSum() throws Exception {
         AdvisedCluster vault = new AdvisedCluster(Example.VAULT_1_20, 2);
-        vault.cluster.with(Program.MISSING, ALL).overwriteOldProgram();
+        vault.cluster.putFile(Plans.OLD);
         vault.send(
                 vault.session()
                         .plan(
@@ -157,6 +166,131 @@ class ReplacedFileTest {
                                         Plans.NEW.version())));
         assertFalse(vault.concerns().contains(Concern.FILE_REPLACED));
         assertEquals(List.of(), vault.advice().of(NextStep.Kind.MOVE));
+    }
+
+    private static ReloadPlan moveOfFirst(AdvisedCluster on, PluginBuild to) {
+        return on.session()
+                .plan(
+                        Plans.moving(
+                                new ReloadChoice(
+                                        new ReloadTarget.OfMounts(
+                                                List.of(new MountPath("docs-0/"))),
+                                        ReloadScope.LOCAL,
+                                        Pace.CAREFUL),
+                                to.version()));
+    }
+
+    private static Optional<SharedFiles.Doubt> doubt(AdvisedCluster on, PluginBuild build) {
+        return on.session().read().files().doubt(Example.row("docs/", "docs", build));
+    }
+
+    @Test
+    void aStartCountsOnlyForItsNode() throws Exception {
+        site.cluster.putFile(Plans.OLD, "bao-0");
+        site.send(site.plan(ReloadScope.LOCAL, null));
+        assertEquals(List.of(Concern.FILE_REPLACED), site.concerns());
+        assertEquals(List.of(), overrides(site.plan(ReloadScope.LOCAL, null)));
+        assertEquals(List.of(Check.Code.FILE_REPLACED), overrides(plainReload()));
+        assertEquals(List.of(), site.advice().offers());
+        assertEquals(List.of(ManualStep.Kind.CHECK_FILES), kinds(site.advice().first()));
+    }
+
+    @Test
+    void aCanaryThatFailsToInitializeShowsItsBuildAndIsNoVersionToMoveTo() throws Exception {
+        AdvisedCluster vault = new AdvisedCluster(Example.VAULT_1_20, 2);
+        vault.cluster.with(Program.FAILS_TO_INITIALIZE, ALL).putFile(Plans.NEW);
+        vault.send(moveOfFirst(vault, Plans.NEW));
+        assertTrue(
+                doubt(vault, Plans.OLD)
+                        .orElseThrow()
+                        .why()
+                        .contains("had the build of v2.0.0 on bao-0"));
+        assertEquals(Optional.empty(), doubt(vault, Plans.NEW));
+        Session session = vault.session();
+        assertEquals(
+                List.of(),
+                session.advice(session.read(), true).stream()
+                        .flatMap(advice -> advice.steps().recommended().stream())
+                        .filter(offer -> offer.kind() == NextStep.Kind.MOVE)
+                        .toList());
+    }
+
+    @Test
+    void aMissingEntrySaysNothingAboutTheFile() throws Exception {
+        AdvisedCluster vault = new AdvisedCluster(Example.VAULT_1_20, 1);
+        vault.cluster.putFile(Plans.OLD);
+        ReloadPlan move = moveOfFirst(vault, Plans.NEW);
+        vault.cluster.refuse(
+                2,
+                new Answer.Failed(
+                        500,
+                        "",
+                        List.of(
+                                new Answer.Item(
+                                        "docs-0/",
+                                        "error verifying checksum: open /plugins/docs: no such file or directory"))));
+        vault.send(move);
+        assertTrue(doubt(vault, Plans.OLD).orElseThrow().why().contains("doesn’t know"));
+        assertEquals(Optional.empty(), doubt(vault, Plans.NEW));
+    }
+
+    @Test
+    void aMoveBeforeItsFileHasComeHasAWayBackWithoutAnOverride() throws Exception {
+        site.cluster.putFile(Plans.OLD);
+        site.send(site.plan(ReloadScope.LOCAL, Plans.NEW.version(), ALL));
+        Offer back = site.advice().of(NextStep.Kind.GO_BACK).getFirst();
+        assertEquals(List.of(ManualStep.Kind.CHECK_FILES), kinds(back.before()));
+        assertEquals(List.of(), overrides(site.plan(back)));
+        site.send(site.plan(back));
+        assertEquals(List.of(), site.concerns());
+    }
+
+    @Test
+    void aMountThatJoinsARunningProcessShowsNothingAboutTheFile() throws Exception {
+        AdvisedCluster vault = new AdvisedCluster(Example.VAULT_1_20, 2);
+        vault.cluster.tune("docs-0/", Plans.NEW.version());
+        vault.cluster.putFile(Plans.NEW);
+        vault.send(moveOfFirst(vault, Plans.NEW));
+        // The other mount starts the old process again, which outlives its file.
+        vault.cluster.putFile(Plans.OLD);
+        vault.cluster.putFile(Plans.NEW);
+        ReloadPlan joining = moveOfFirst(vault, Plans.OLD);
+        assertTrue(joining.says(Check.Code.JOINS_PROCESS));
+        assertEquals(Verdict.Word.VERIFIED, vault.send(joining).verdict().orElseThrow().word());
+        assertEquals(List.of(Concern.FILE_REPLACED), vault.concerns());
+    }
+
+    @Test
+    void aWayBackWhosePlanNamesNoRivalCountsAsInReleasesBefore() throws Exception {
+        AdvisedCluster vault = new AdvisedCluster(Example.VAULT_1_20, 1);
+        vault.send(moveOfFirst(vault, Plans.NEW));
+        ReloadPlan back = moveOfFirst(vault, Plans.OLD);
+        assertNull(back.mounts().getFirst().rival());
+        vault.send(back);
+        vault.cluster.putFile(Plans.OLD);
+        assertEquals(List.of(), vault.concerns());
+    }
+
+    @Test
+    void anUpgradeByHandOutdatesTheLastStart() throws Exception {
+        site.cluster.putFile(Plans.OLD);
+        site.send(plainReload());
+        List.of("docs-0/", "docs-1/")
+                .forEach(mount -> site.cluster.tune(mount, Plans.NEW.version()));
+        newImage();
+        assertEquals(List.of(), site.concerns());
+    }
+
+    @Test
+    void aReloadOfTheEngineShowsTheFileOfItsConnection() throws Exception {
+        AdvisedCluster vault = new AdvisedCluster(Example.VAULT_1_20, 0);
+        vault.cluster.putFile(Plans.OLD);
+        vault.cluster.addConnection("main", Plans.OLD);
+        assertEquals(List.of(Concern.FILE_REPLACED), vault.concerns());
+        ReloadPlan reload = vault.plan(ReloadScope.LOCAL, null);
+        assertEquals(List.of(Check.Code.FILE_REPLACED), overrides(reload));
+        vault.send(reload);
+        assertEquals(List.of(), vault.concerns());
     }
 
     @Test

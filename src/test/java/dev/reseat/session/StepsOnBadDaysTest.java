@@ -108,8 +108,11 @@ class StepsOnBadDaysTest {
     void aProgramForAnotherProcessorHasOverwrittenTheFileToo() {
         String words = "fork/exec /plugins/a: exec format error";
 
-        assertEquals(List.of(), after(words, "a", "a").of(Kind.GO_BACK));
+        assertEquals(
+                List.of(ManualStep.Kind.CHECK_FILES),
+                kinds(after(words, "a", "a").of(Kind.GO_BACK).getFirst().before()));
         assertEquals(Kind.GO_BACK, after(words, "a", "b").recommended().orElseThrow().kind());
+        assertEquals(List.of(), after(words, "a", "b").first());
     }
 
     @Test

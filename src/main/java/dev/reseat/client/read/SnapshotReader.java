@@ -19,7 +19,10 @@ import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginProgram;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.ServerTraits;
 import dev.reseat.vault.traits.ServerTraits.AfterFailure;
@@ -32,7 +35,7 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -198,22 +201,33 @@ public record SnapshotReader(
                         : catalog);
     }
 
-    /// Finds the rows that tell whether a mount can start again: its own and the higher versions, if there are any.
+    /// Finds the rows that tell whether a mount or connection can start again: those from its lowest version up, if there are several.
     private static Set<Plugin> mayShareFile(ClusterSnapshot snapshot) {
-        Map<String, List<Plugin>> versions =
-                externalRows(snapshot).stream()
-                        .collect(Collectors.groupingBy(SnapshotReader::entry));
-        Set<Plugin> rows = new HashSet<>();
-        for (Plugin used : snapshot.programs()) {
-            List<Plugin> fromUsed =
-                    versions.getOrDefault(entry(used), List.of()).stream()
-                            .dropWhile(p -> !p.equals(used))
-                            .toList();
-            if (fromUsed.size() > 1) {
-                rows.addAll(fromUsed);
+        Set<Plugin> used = new HashSet<>(snapshot.programs());
+        for (Mount m : external(snapshot)) {
+            snapshot.catalog()
+                    .known()
+                    .flatMap(c ->
+                            c.row(
+                                    m.path().type(),
+                                    m.plugin(),
+                                    Objects.requireNonNull(m.running()).version()))
+                    .ifPresent(used::add);
+        }
+        for (DatabaseConnection c :
+                snapshot.databases().known().orElse(Databases.NONE).connections()) {
+            if (c.next(snapshot.catalog()) instanceof NextStart.Row(Plugin row, _)) {
+                used.add(row);
             }
         }
-        return rows;
+        return externalRows(snapshot).stream()
+                .collect(Collectors.groupingBy(SnapshotReader::entry))
+                .values()
+                .stream()
+                .map(versions -> versions.stream().dropWhile(p -> !used.contains(p)).toList())
+                .filter(fromUsed -> fromUsed.size() > 1)
+                .flatMap(List::stream)
+                .collect(Collectors.toSet());
     }
 
     /// Any other failure is a setting, which lasts on a healthy cluster.

@@ -13,6 +13,9 @@ import dev.reseat.reload.state.StepState;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Databases;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +30,28 @@ import java.util.stream.Stream;
 /// @param without the connection at which the run has stopped, if this move leaves it out
 public record NextConnectionMove(Kind kind, Connections target, Optional<Config> without)
         implements FollowUp {
+    /// Creates the move of all connections of a plugin that follows no run.
+    public static NextConnectionMove to(Plugin row, Assessment now) {
+        ClusterSnapshot snapshot = now.snapshot();
+        Optional<String> pin =
+                snapshot.catalog()
+                        .known()
+                        .flatMap(c -> c.pin(row.type(), row.name()))
+                        .map(Catalog.Pin::version);
+        List<Config> connections =
+                snapshot.databases().known().orElse(Databases.NONE).using(row.name()).stream()
+                        .filter(c ->
+                                !c.runs(pin).equals(row.build().version())
+                                        || now.failedConnections().stream()
+                                                .anyMatch(f -> f.tried(c, row.build())))
+                        .map(c -> new Config(c.engine(), c.name()))
+                        .toList();
+        return new NextConnectionMove(
+                Kind.MOVE,
+                new Connections(row.name(), row.build().version(), connections),
+                Optional.empty());
+    }
+
     /// Returns the moves that make sense after a run.
     ///
     /// @param catalog as read since; without it there is no way back

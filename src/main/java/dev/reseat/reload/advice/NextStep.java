@@ -48,7 +48,7 @@ public record NextStep(
         CONTINUE,
         /// Reloads what responds, but doesn't run what it is set to.
         DUE,
-        /// Sets the version that has taken the file of the present one, and reloads.
+        /// Sets the version that the file of the present one may hold, and reloads.
         MOVE
     }
 
@@ -84,6 +84,12 @@ public record NextStep(
                 allDown,
                 kind == Kind.STEP_DOWN ? List.of() : moved,
                 allNodes);
+    }
+
+    /// Returns a copy for other mounts.
+    public NextStep of(List<MountPath> others) {
+        return new NextStep(
+                kind, others, scope, nodes, version, byBatch, pinning, together, earlier, allNodes);
     }
 
     /// Returns a copy with a global reload in place of all nodes in turn.

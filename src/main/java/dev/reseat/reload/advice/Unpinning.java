@@ -32,7 +32,7 @@ public record Unpinning(Assessment now) {
             return Optional.empty();
         }
         return catalog.row(mount.path().type(), mount.plugin(), "")
-                .filter(row -> !row.builtin() && now.replaced().rivalOf(row).isEmpty())
+                .filter(row -> !row.builtin() && now.files().rivals(row).isEmpty())
                 .flatMap(_ -> catalog.pin(mount));
     }
 

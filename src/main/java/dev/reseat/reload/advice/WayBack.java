@@ -290,24 +290,13 @@ public final class WayBack {
                         .isPresent();
     }
 
-    /// Returns the version with which a mount starts a build again. Empty if it starts that anyway, if it can't, or if
-    /// a later version has the same file.
+    /// Returns the version with which a mount starts a build again. Empty if it starts that anyway, or if it can't.
     public static Optional<String> to(Assessment now, Mount mount, PluginBuild build) {
         return now.snapshot()
                 .catalog()
                 .known()
                 .filter(c -> leads(c, mount, build))
-                .filter(c -> !overwritten(c, mount, build))
                 .map(_ -> build.version());
-    }
-
-    private static boolean overwritten(Catalog catalog, Mount mount, PluginBuild build) {
-        String next =
-                catalog.pin(mount).map(Catalog.Pin::version).orElse(mount.configuredVersion());
-        return catalog.row(mount.path().type(), mount.plugin(), build.version())
-                .filter(row ->
-                        new SharedFiles(catalog).afterMove(row, next) == SharedFiles.State.SHARED)
-                .isPresent();
     }
 
     private static boolean leads(Catalog catalog, Mount mount, PluginBuild before) {

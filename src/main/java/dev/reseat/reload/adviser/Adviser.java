@@ -27,6 +27,7 @@ public final class Adviser {
             List.of(
                     Rule.always(RepairRules::stepDown),
                     Rule.always(StateRules::toReplacement),
+                    Rule.always(ConnectionRules::toReplacement),
                     Rule.always(RepairRules::reload),
                     new Rule(ConnectionRules::retry, Outlook::connectionsUnanswered),
                     new Rule(ConnectionRules::reopen, Outlook::connectionsOpen),

@@ -12,7 +12,11 @@ import dev.reseat.reload.advice.Repair;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Databases;
+import dev.reseat.vault.snapshot.SharedFiles;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,6 +35,32 @@ public final class ConnectionRules {
 
     static List<FollowUp> halfDone(Situation s) {
         return setsFailedVersionAgain(s) ? List.of() : moves(s, Kind.CONTINUE);
+    }
+
+    /// Moves the connections of a plugin to the version that their file may hold instead of their own. A move has its own steps.
+    static List<FollowUp> toReplacement(Situation s) {
+        Assessment now = s.now();
+        Set<MountPath> engines =
+                Stream.concat(
+                                s.mounts().stream().map(a -> a.mount().path()),
+                                s.openHere().map(f -> f.mount().path()))
+                        .collect(Collectors.toSet());
+        Databases databases = now.snapshot().databases().known().orElse(Databases.NONE);
+        Set<String> moving =
+                Stream.of(Kind.values())
+                        .flatMap(kind -> moves(s, kind).stream())
+                        .map(move -> ((NextConnectionMove) move).target().plugin())
+                        .collect(Collectors.toSet());
+        return databases.connections().stream()
+                .filter(c -> engines.contains(c.engine()) && !moving.contains(c.plugin()))
+                .map(c -> c.next(now.snapshot().catalog()))
+                .distinct()
+                .flatMap(next -> now.files().doubtAtActive(next).stream())
+                .map(SharedFiles.Doubt::other)
+                .filter(to -> !to.build().version().isEmpty())
+                .distinct()
+                .<FollowUp>map(to -> NextConnectionMove.to(to, now))
+                .toList();
     }
 
     /// Reloads the engines whose connections a reload has left down or unanswered. The memory counts too, because a check that

@@ -1,5 +1,7 @@
 package dev.reseat.reload.adviser;
 
+import dev.reseat.reload.Check;
+import dev.reseat.reload.ReloadPlan;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.PluginBuild;
 import java.util.List;
@@ -60,5 +62,16 @@ public record ManualStep(
 
     ManualStep(Kind kind, String text) {
         this(kind, text, "");
+    }
+
+    /// Lists the comparisons of sums that a plan asks for.
+    public static List<ManualStep> comparisons(ReloadPlan plan) {
+        return plan.checks().stream()
+                .filter(c ->
+                        (c.code() == Check.Code.NEEDS_NEW_FILE
+                                        || c.code() == Check.Code.SHARED_FILE)
+                                && !c.nodes().isEmpty())
+                .map(c -> new ManualStep(Kind.CHECK_FILES, c.text(), c.command()))
+                .toList();
     }
 }

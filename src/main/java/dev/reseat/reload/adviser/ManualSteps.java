@@ -5,6 +5,7 @@ import dev.reseat.reload.Reporting;
 import dev.reseat.reload.advice.Unpinning;
 import dev.reseat.reload.adviser.ManualStep.Kind;
 import dev.reseat.reload.plan.ExpectedNodes;
+import dev.reseat.reload.plan.FileChecks;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.Namespace;
@@ -13,19 +14,24 @@ import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.MissedVersion;
 import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeReports;
+import dev.reseat.vault.snapshot.SharedFiles;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Says what the user does outside Reseat, as far as a reading of the cluster tells that.
@@ -61,6 +67,38 @@ record ManualSteps(Situation s) {
         return all;
     }
 
+    /// Names what ends the doubt about the files of some mounts, and of their connections.
+    List<ManualStep> settleFiles(Stream<Assessed> mounts) {
+        ClusterSnapshot snapshot = s.now().snapshot();
+        Set<MountPath> paths = new HashSet<>();
+        List<NextStart> builds = new ArrayList<>();
+        mounts.forEach(a -> {
+            paths.add(a.mount().path());
+            builds.add(a.next());
+        });
+        snapshot.databases().known().orElse(Databases.NONE).connections().stream()
+                .filter(c -> paths.contains(c.engine()))
+                .forEach(c -> builds.add(c.next(snapshot.catalog())));
+        return settle(builds.stream());
+    }
+
+    /// Names what ends the doubt about some builds without a move.
+    List<ManualStep> settle(Stream<NextStart> builds) {
+        return builds.distinct()
+                .flatMap(next -> s.now().files().doubt(next).stream())
+                .map(this::settle)
+                .toList();
+    }
+
+    private ManualStep settle(SharedFiles.Doubt doubt) {
+        Plugin row = doubt.row();
+        String text =
+                "Compare the file’s sha256 on each node with that of %s. To keep that version, make sure that all agree, and remove %s from the catalog. Otherwise, move to the version that the file holds."
+                        .formatted(row.fullName(), doubt.other().build().label());
+        return new ManualStep(
+                Kind.CHECK_FILES, text, FileChecks.comparison(s.now().snapshot(), row));
+    }
+
     /// Names the way back for failed mounts that only a pin has given a version.
     List<ManualStep> unpin() {
         Stream<MountPath> failed =
@@ -74,7 +112,7 @@ record ManualSteps(Situation s) {
     }
 
     List<ManualStep> restartStandbys(List<String> standbys) {
-        return withAllNodes(MissedVersion.cure(standbys));
+        return restart(standbys, MissedVersion.cure(standbys));
     }
 
     /// Names the cure for standbys on which no reload brings a mount back. It was tried on three nodes of OpenBao 2.6.2.
@@ -89,17 +127,32 @@ record ManualSteps(Situation s) {
                 s.traits().standbysCanCrash()
                         ? ""
                         : " If the plugin migrates its data as it starts, reload it node by node once all else is done.";
-        return withAllNodes(
+        return restart(
+                standbys,
                 restart.formatted(NodeReports.joined(standbys))
                         + " If a mount stays down there, the server log names the cause."
                         + migration);
     }
 
-    /// A restart could cost the quorum while another node is away.
-    private List<ManualStep> withAllNodes(String text) {
-        ManualStep restart = new ManualStep(Kind.RESTART_SERVER, text);
+    /// A restart could cost the quorum while another node is away, and it starts each mount from its file.
+    private List<ManualStep> restart(List<String> standbys, String text) {
+        List<ManualStep> steps = new ArrayList<>();
         List<String> away = ExpectedNodes.absent(s.now());
-        return away.isEmpty() ? List.of(restart) : List.of(start(away), restart);
+        if (!away.isEmpty()) {
+            steps.add(start(away));
+        }
+        for (NextStart next : s.mounts().stream().map(Assessed::next).distinct().toList()) {
+            if (next instanceof NextStart.Row(Plugin row, _)
+                    && !s.now().files().rivals(row).isEmpty()) {
+                steps.add(
+                        new ManualStep(
+                                Kind.CHECK_FILES,
+                                FileChecks.makeSure(standbys, row),
+                                FileChecks.comparison(s.now().snapshot(), row)));
+            }
+        }
+        steps.add(new ManualStep(Kind.RESTART_SERVER, text));
+        return steps;
     }
 
     static ManualStep start(List<String> nodes) {

@@ -190,15 +190,25 @@ sealed interface Objection {
         }
     }
 
-    /// It starts a version whose file a higher one has taken.
-    ///
-    /// @param why a clause
-    record FileReplaced(String why) implements Objection {
+    /// It restarts what works, from a file that may hold another build.
+    record FileReplaced(List<ManualStep> cure) implements Objection {}
+
+    /// It moves to a version outside any series, and that version has failed.
+    record FailedVersion(FailedReload failure, Namespace here) implements Objection {
+        @Override
+        public Holds holds() {
+            return Holds.NOTHING;
+        }
+
         @Override
         public List<ManualStep> cure() {
-            return removeCause(
-                    "Restore the old file on each node before you reload, because %s."
-                            .formatted(why));
+            return removeCause("Make sure that %s works.".formatted(build(failure)));
+        }
+
+        @Override
+        public Optional<String> note() {
+            return Optional.of(
+                    "%s has failed for %s.".formatted(build(failure), failure.subject(here)));
         }
     }
 

@@ -11,11 +11,11 @@ import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.advice.Repair;
-import dev.reseat.reload.advice.SharedFiles;
 import dev.reseat.reload.plan.DownOnStandbys;
-import dev.reseat.reload.plan.FileChecks;
+import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.RefusedScope;
+import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
@@ -94,7 +94,8 @@ final class Objections {
         List<Objection> found =
                 Stream.of(
                                 nodesComeFirst(step),
-                                fileReplaced(step, plan),
+                                fileReplaced(plan),
+                                failedVersion(step, plan),
                                 leavesStandbysDown(plan),
                                 harmsNeighbors(plan),
                                 endangersDoubted(step, plan),
@@ -123,8 +124,7 @@ final class Objections {
         List<Check> stops = plan.checks().stream().filter(c -> stops(c, step)).toList();
         List<String> reasons = obstacles(plan, stops);
         if (step.kind() == Kind.GO_BACK) {
-            List<String> all = new ArrayList<>(SharedFiles.overwritten(s.now(), plan));
-            all.addAll(reasons);
+            List<String> all = new ArrayList<>(reasons);
             DownBefore.of(s, plan)
                     .filter(DownBefore::everywhere)
                     .ifPresent(down -> all.add(down.sentence()));
@@ -144,8 +144,9 @@ final class Objections {
             return Optional.empty();
         }
         // Without the step-down, other mounts that a reload brings back couldn't save either.
+        // But it may be waiting for a move.
         Objection.Holds holds =
-                step.kind() == Kind.STEP_DOWN
+                step.kind() == Kind.STEP_DOWN && StateRules.toReplacement(s).isEmpty()
                         ? Objection.Holds.EVERYTHING
                         : Objection.Holds.THE_MOVE;
         return Optional.of(new Objection.PlanStops(holds, cure(step, plan, stops, reasons)));
@@ -162,9 +163,18 @@ final class Objections {
                 && stops.stream().anyMatch(c -> c.code() == Check.Code.NO_SUCCESSOR)) {
             return List.of(manualSteps.restart(stuck.mounts()));
         }
-        return reasons.stream()
-                .map(why -> new ManualStep(ManualStep.Kind.REMOVE_OBSTACLE, why))
-                .toList();
+        List<ManualStep> cure = new ArrayList<>();
+        if (plan.says(Check.Code.NEIGHBOR_CANNOT_START)) {
+            cure.addAll(
+                    plan.says(Check.Code.NEEDS_NEW_FILE)
+                            ? ManualStep.comparisons(plan)
+                            : settleStarted(plan));
+        }
+        reasons.forEach(why -> cure.add(new ManualStep(ManualStep.Kind.REMOVE_OBSTACLE, why)));
+        if (plan.says(Check.Code.SUCCESSOR_CANNOT_START)) {
+            cure.addAll(manualSteps.settleFiles(s.now().mounts().stream()));
+        }
+        return cure;
     }
 
     /// Returns true if a check rules a step out. A node that can't start the program rules out no repair, because a manual step
@@ -176,7 +186,8 @@ final class Objections {
                 || check.code() == Check.Code.NEIGHBOR_CANNOT_START
                 || (check.fails()
                         && !step.repairs()
-                        && check.code() != Check.Code.DOWN_ON_STANDBYS);
+                        && check.code() != Check.Code.DOWN_ON_STANDBYS
+                        && check.code() != Check.Code.FILE_REPLACED);
     }
 
     /// Says why a plan can't be sent. For a plan without mounts, the first one that was left out gives the reason.
@@ -202,10 +213,41 @@ final class Objections {
         return Optional.of(new Objection.ClusterComesFirst(true));
     }
 
-    private Optional<Objection> fileReplaced(FollowUp step, ReloadPlan plan) {
-        return step.kind() == Kind.GO_BACK
-                ? Optional.empty()
-                : FileChecks.replaced(s.now(), plan).map(Objection.FileReplaced::new);
+    private Optional<Objection> fileReplaced(ReloadPlan plan) {
+        return plan.says(Check.Code.FILE_REPLACED)
+                ? Optional.of(new Objection.FileReplaced(settleStarted(plan)))
+                : Optional.empty();
+    }
+
+    private List<ManualStep> settleStarted(ReloadPlan plan) {
+        return manualSteps.settle(
+                PluginChange.startedBy(plan).stream()
+                        .flatMap(c ->
+                                s
+                                        .now()
+                                        .snapshot()
+                                        .catalog()
+                                        .known()
+                                        .flatMap(catalog ->
+                                                catalog.row(c.type(), c.plugin(), c.to().version()))
+                                        .stream())
+                        .map(row -> new NextStart.Row(row, false)));
+    }
+
+    /// A file that was missing or wrong says nothing about its version.
+    private Optional<Objection> failedVersion(FollowUp step, ReloadPlan plan) {
+        if (step.kind() != Kind.MOVE) {
+            return Optional.empty();
+        }
+        return s.now()
+                .failures()
+                .ever()
+                .filter(f ->
+                        Repair.starts(plan, f)
+                                && !PluginErrorGuide.needsRegisteredFile(f.words())
+                                && s.now().stillHas(f))
+                .findFirst()
+                .map(f -> new Objection.FailedVersion(f, s.here()));
     }
 
     /// A plan that reaches these standbys later is the only way, and gets a manual step instead.

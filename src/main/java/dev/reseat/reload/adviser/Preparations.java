@@ -4,6 +4,7 @@ import dev.reseat.reload.Check;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.UnseenCure;
 import dev.reseat.reload.advice.FollowUp;
+import dev.reseat.reload.advice.NextConnectionMove;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.plan.DownOnStandbys;
@@ -36,22 +37,27 @@ record Preparations(Situation s, StepPlanner planner) {
         // Its plan stops until the nodes can start the build, so that has to be said in any case.
         if (all.isEmpty()) {
             plan.checks().stream()
-                    .filter(c -> c.fails() && c.code() != Check.Code.DOWN_ON_STANDBYS)
+                    .filter(c ->
+                            c.fails()
+                                    && c.code() != Check.Code.DOWN_ON_STANDBYS
+                                    && c.code() != Check.Code.FILE_REPLACED)
                     .forEach(c ->
                             all.add(
                                     new ManualStep(
                                             ManualStep.Kind.REMOVE_CAUSE, c.text(), c.command())));
         }
-        if (all.isEmpty()) {
-            all.addAll(checkFiles(plan, c -> c.code() == Check.Code.NEEDS_NEW_FILE).steps());
-        }
+        all.addAll(comparisons(step, plan));
         plan.checks().stream()
                 .filter(c ->
                         c.code() == Check.Code.DOWN_ON_STANDBYS
                                 || c.code() == Check.Code.WRITES_MAY_CRASH)
                 .forEach(c -> all.add(new ManualStep(ManualStep.Kind.PAUSE_WRITES, c.text())));
         if (!unmigrated.isEmpty()) {
-            all.addAll(new ManualSteps(s).restartDownStandbys(unmigrated));
+            // The plan's own comparison has all nodes.
+            new ManualSteps(s)
+                    .restartDownStandbys(unmigrated).stream()
+                            .filter(manual -> manual.kind() != ManualStep.Kind.CHECK_FILES)
+                            .forEach(all::add);
         }
         if (step.kind() != Kind.GO_BACK) {
             s.outage().ifPresent(outage -> all.addAll(0, outage.cure()));
@@ -74,8 +80,7 @@ record Preparations(Situation s, StepPlanner planner) {
 
     private Needed byKind(FollowUp step, ReloadPlan plan) {
         return switch (step.kind()) {
-            case CONTINUE -> Needed.NOTHING;
-            case MOVE -> beforeMove(plan);
+            case CONTINUE, MOVE -> Needed.NOTHING;
             case DUE -> byState(step);
             case GO_BACK ->
                     checkFiles(plan, c -> c.code() == Check.Code.WAY_BACK_UNCHECKED && c.risk());
@@ -93,18 +98,21 @@ record Preparations(Situation s, StepPlanner planner) {
                         .toList());
     }
 
-    /// Reseat can't see which build a file holds, so the user compares it first.
-    private static Needed beforeMove(ReloadPlan plan) {
-        return Needed.of(
-                plan.checks().stream()
-                        .filter(c -> c.code() == Check.Code.NEEDS_NEW_FILE)
-                        .map(c ->
-                                new ManualStep(
-                                        ManualStep.Kind.CHECK_FILES,
-                                        "Compare the file’s sha256 on each node with that of %1$s, and move only if all agree. To keep the old file instead, remove %1$s from the catalog."
-                                                .formatted(plan.choice().version()),
-                                        c.command()))
-                        .toList());
+    /// Reseat can't see which build a file holds, so the user compares it first. A move that only the file calls for has another end.
+    private static List<ManualStep> comparisons(FollowUp step, ReloadPlan plan) {
+        List<ManualStep> steps = ManualStep.comparisons(plan);
+        if (step.kind() != Kind.MOVE) {
+            return steps;
+        }
+        String text =
+                "Compare the file’s sha256 on each node with that of %1$s, and move only if all agree. To keep the present version instead, make sure that each node has its file, and remove %1$s from the catalog."
+                        .formatted(
+                                step instanceof NextConnectionMove move
+                                        ? move.target().version()
+                                        : plan.choice().version());
+        return steps.stream()
+                .map(manual -> new ManualStep(manual.kind(), text, manual.command()))
+                .toList();
     }
 
     /// Returns true if a repair is for what the series has broken.

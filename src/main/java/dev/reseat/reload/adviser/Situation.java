@@ -23,12 +23,15 @@ import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.Balancing;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.ServerTraits;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -336,9 +339,32 @@ final class Situation {
         Set<MountPath> down = Set.copyOf(down(_ -> true));
         boolean global = scopeRefused();
         return steps.stream()
+                .map(this::withOneBuildForEachFile)
                 .map(s -> global ? s.global() : s)
                 .<FollowUp>map(s -> s.following(moved, down))
                 .toList();
+    }
+
+    /// No file starts two builds. So a reload leaves out the mounts whose build is the less likely one, and they are moved later.
+    private NextStep withOneBuildForEachFile(NextStep step) {
+        if (step.version() != null) {
+            return step;
+        }
+        Map<MountPath, NextStart> next = new HashMap<>();
+        step.mounts().forEach(path -> now.mount(path).ifPresent(a -> next.put(path, a.next())));
+        Set<NextStart> builds = new HashSet<>(next.values());
+        Set<NextStart> losing =
+                builds.stream()
+                        .filter(build ->
+                                now.files()
+                                        .doubtAtActive(build)
+                                        .filter(doubt ->
+                                                builds.contains(
+                                                        new NextStart.Row(doubt.other(), false)))
+                                        .isPresent())
+                        .collect(Collectors.toCollection(HashSet::new));
+        return step.of(
+                step.mounts().stream().filter(path -> !losing.contains(next.get(path))).toList());
     }
 
     /// Returns the mounts that some steps name.

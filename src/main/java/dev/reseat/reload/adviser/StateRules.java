@@ -16,6 +16,7 @@ import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.NextStart;
+import dev.reseat.vault.snapshot.SharedFiles;
 import dev.reseat.vault.traits.ServerTraits.Standbys;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -75,37 +76,52 @@ final class StateRules {
                                 && !s.now().onlyRestartHelps(a));
     }
 
-    /// Moves mounts to the version that has taken their file. All mounts of the old version go along, because they may share its process.
+    /// Moves mounts to the version that their file may hold instead of their own. A file holds one build, so all mounts of its other
+    /// versions go along. The rest of a move, or its way back, may lead there already.
     static List<FollowUp> toReplacement(Situation s) {
         Assessment now = s.now();
-        Set<NextStart> replaced =
-                Stream.concat(
-                                s.mounts().stream(),
-                                s.openHere().flatMap(f -> now.mount(f.mount().path()).stream()))
-                        .filter(a -> isBroken(a) || a.cannotStartAgain())
-                        .map(Assessed::next)
-                        .filter(next -> now.replaced().by(next).isPresent())
-                        .collect(Collectors.toCollection(LinkedHashSet::new));
+        Set<NextStart> used = now.mounts().stream().map(Assessed::next).collect(Collectors.toSet());
+        Set<Plugin> targets = new LinkedHashSet<>();
+        Stream.concat(
+                        s.mounts().stream(),
+                        s.openHere().flatMap(f -> now.mount(f.mount().path()).stream()))
+                .collect(
+                        Collectors.groupingBy(
+                                Assessed::next, LinkedHashMap::new, Collectors.toList()))
+                .forEach((next, mounts) ->
+                        now.files()
+                                .doubtAtActive(next)
+                                .map(SharedFiles.Doubt::other)
+                                // A mount that is only due shows what its user wants, unless others
+                                // are set otherwise.
+                                .filter(other ->
+                                        used.contains(new NextStart.Row(other, false))
+                                                || mounts.stream()
+                                                        .anyMatch(a ->
+                                                                isBroken(a)
+                                                                        || a.cannotStartAgain()))
+                                .filter(other -> !other.build().version().isEmpty())
+                                .ifPresent(targets::add));
         List<FollowUp> steps = new ArrayList<>();
-        Set<MountPath> rest =
-                Situation.mountsOf(
-                        MoveRules.halfDone(s).stream()
-                                .filter(step ->
-                                        step instanceof NextStep next && next.version() != null)
-                                .toList());
-        for (NextStart old : replaced) {
-            List<MountPath> mounts =
+        for (Plugin target : targets) {
+            String version = target.build().version();
+            List<Assessed> mounts =
                     now.mounts().stream()
-                            .filter(a -> !a.elsewhere() && !a.tainted() && a.next().equals(old))
-                            .map(a -> a.mount().path())
-                            .filter(path -> !rest.contains(path))
+                            .filter(a ->
+                                    !a.elsewhere()
+                                            && !a.tainted()
+                                            && now.files().displaces(target, a))
                             .toList();
-            if (!mounts.isEmpty()) {
-                steps.add(
-                        NextStep.move(
-                                mounts,
-                                now.replaced().by(old).orElseThrow().build().version(),
-                                now.snapshot()));
+            List<MountPath> paths = mounts.stream().map(a -> a.mount().path()).toList();
+            List<FollowUp> ofSeries = new ArrayList<>(MoveRules.back(s));
+            // The rest of a move isn't recommended while mounts are down.
+            if (mounts.stream().noneMatch(Assessed::down)) {
+                ofSeries.addAll(MoveRules.halfDone(s));
+            }
+            ofSeries.removeIf(
+                    step -> !(step instanceof NextStep next && version.equals(next.version())));
+            if (!Situation.mountsOf(ofSeries).containsAll(paths)) {
+                steps.add(NextStep.move(paths, version, now.snapshot()));
             }
         }
         return steps;
@@ -175,10 +191,11 @@ final class StateRules {
         if (!s.moved().isEmpty() || !MoveRules.back(s).isEmpty()) {
             return List.of();
         }
+        Set<MountPath> moving = Situation.mountsOf(toReplacement(s));
         List<Assessed> mounts =
                 s.mounts().stream()
                         .filter(a -> a.down() || a.failed() || a.next() instanceof NextStart.NoRow)
-                        .filter(a -> !a.tainted())
+                        .filter(a -> !a.tainted() && !moving.contains(a.mount().path()))
                         .limit(SEARCHED)
                         .toList();
         Map<String, List<MountPath>> byVersion = new LinkedHashMap<>();

@@ -6,6 +6,7 @@ import dev.reseat.reload.advice.WayBack;
 import dev.reseat.reload.adviser.NextSteps.Offer;
 import dev.reseat.reload.state.RefusedScope;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.snapshot.Assessment;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -36,7 +37,14 @@ record StepList(Situation s, List<TriedStep> tried) {
                 s.watched().isEmpty()
                         ? List.of()
                         : ManualSteps.elsewhere(s.series().downElsewhere(s.now()));
-        if (!open && elsewhere.isEmpty() && new ManualSteps(s).outsideAnyStep().isEmpty()) {
+        List<ManualStep> files =
+                new ManualSteps(s)
+                        .settleFiles(
+                                s.mounts().stream().filter(Assessment.Assessed::cannotStartAgain));
+        if (!open
+                && elsewhere.isEmpty()
+                && files.isEmpty()
+                && new ManualSteps(s).outsideAnyStep().isEmpty()) {
             return withNotes(new Recommendation.Nothing());
         }
         Set<ManualStep> byHand = obstacles();
@@ -47,6 +55,7 @@ record StepList(Situation s, List<TriedStep> tried) {
             new RunCures(s).connections().ifPresent(byHand::add);
         }
         byHand.addAll(elsewhere);
+        byHand.addAll(files);
         if (s.reportsUnconfirmed()) {
             byHand.add(ManualSteps.missingReports());
         }

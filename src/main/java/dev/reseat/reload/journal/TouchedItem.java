@@ -32,7 +32,7 @@ public record TouchedItem(
         return new TouchedItem("mount", address, namespace.path(), path.value());
     }
 
-    /// A plugin that was the target by name, or whose mounts were in the plan.
+    /// A plugin that was the target by name, or whose mounts were in the plan. For connections, only if its file was shared.
     public static TouchedItem plugin(String address, PluginType type, String name) {
         return new TouchedItem("plugin", address, "", type.word() + "/" + name);
     }
@@ -48,6 +48,9 @@ public record TouchedItem(
             all.add(mount(address, plan.origin().namespace(), m.path()));
             all.add(plugin(address, m.path().type(), m.plugin()));
         }
+        plan.connections().stream()
+                .filter(c -> c.rival() != null)
+                .forEach(c -> all.add(plugin(address, PluginType.DATABASE, c.plugin())));
         switch (plan.choice().target()) {
             case ReloadTarget.OfPlugin p -> all.add(plugin(address, p.type(), p.name()));
             case ReloadTarget.Rehearsal r -> all.add(plugin(address, r.type(), r.name()));

@@ -4,6 +4,7 @@ import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RiskKind;
+import dev.reseat.text.Plurals;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.Plugin;
@@ -12,6 +13,7 @@ import dev.reseat.vault.plugins.Versions;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.traits.ServerTraits;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -135,21 +137,24 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
                             + "…). This replaces it, so there is no way back, and its mounts need a reload."
                             + " To keep the old build, choose another version.");
         }
-        for (Plugin other :
-                catalog().map(c -> c.rivals(r.command(), r.build().sha256())).orElse(List.of())) {
-            if (same.equals(Optional.of(other))) {
-                continue;
-            }
+        List<Plugin> others =
+                new ArrayList<>(
+                        catalog()
+                                .map(c -> c.rivals(r.command(), r.build().sha256()).reversed())
+                                .orElse(List.of()));
+        same.ifPresent(others::remove);
+        if (!others.isEmpty()) {
             found.warn(
                     RiskKind.NO_WAY_BACK,
                     Code.SHARED_FILE,
-                    other.fullName()
-                            + " uses the file "
-                            + r.command()
-                            + (other.build().withoutSum()
-                                    ? " too, and would start the new program unchecked."
-                                    : " too, but with another sha256. Only one of them can start.")
-                            + " Give the new file another name.");
+                    "%s %s the file %s too, %s Give the new file another name."
+                            .formatted(
+                                    Plurals.some(others.stream().map(Plugin::fullName).toList()),
+                                    others.size() == 1 ? "uses" : "use",
+                                    r.command(),
+                                    others.stream().allMatch(other -> other.build().withoutSum())
+                                            ? "and would start the new program unchecked."
+                                            : "but with another sha256. Only one of them can start."));
         }
     }
 

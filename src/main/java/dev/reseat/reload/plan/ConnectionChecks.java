@@ -8,18 +8,17 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget.Connections;
 import dev.reseat.reload.ReloadTarget.Connections.Config;
 import dev.reseat.reload.RiskKind;
-import dev.reseat.reload.advice.SharedFiles;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
-import dev.reseat.vault.snapshot.FailedReloads;
 import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.Node;
 import java.util.ArrayList;
@@ -33,7 +32,12 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /// Checks the database connections that a plan closes.
-record ConnectionChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
+record ConnectionChecks(
+        Assessment now, ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
+    ConnectionChecks(Assessment now, ReloadPlan plan, CheckList found) {
+        this(now, now.snapshot(), plan, found);
+    }
+
     /// Checks the connections of the engines that the plan reloads.
     void reload() {
         Set<MountPath> engines = ConnectionPlanner.engines(plan.mounts());
@@ -69,7 +73,6 @@ record ConnectionChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
         }
         untested(where(PlannedConnection::changes));
         standbys();
-        overwritten();
         wayBack();
     }
 
@@ -118,7 +121,7 @@ record ConnectionChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
 
     /// Checks a move of connections to another version.
     void move(Connections move) {
-        ConnectionPlanner planner = new ConnectionPlanner(snapshot, FailedReloads.NONE);
+        ConnectionPlanner planner = new ConnectionPlanner(now);
         if (snapshot.catalog().known().isPresent() && planner.row(move).isEmpty()) {
             found.stop(
                     Code.NOT_IN_CATALOG,
@@ -154,8 +157,8 @@ record ConnectionChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
                                         .formatted(move.plugin(), why)));
         untested(plan.connections());
         standbys();
-        overwritten();
-        snapshot.catalog().known().ifPresent(c -> WayBackChecks.unreadFiles(c, plan, found));
+        snapshot.catalog().known().ifPresent(c -> new FileChecks(now, c, plan, found).add(false));
+        new WayBackChecks(now).unreadFiles(plan, found);
         if (!move.back()) {
             wayBack();
         }
@@ -246,36 +249,16 @@ record ConnectionChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
         }
     }
 
-    /// No rehearsal can try the plugin of a connection.
-    private void overwritten() {
-        snapshot.catalog().known().stream()
-                .flatMap(c -> new SharedFiles(c).overwrittenForConnections(plan).stream())
-                .forEach(text ->
-                        found.warn(
-                                RiskKind.FAILS,
-                                Code.SHARED_FILE,
-                                text + " Restore the file on every node first."));
-    }
-
     private void wayBack() {
         Optional<Catalog> catalog = snapshot.catalog().known();
-        WayBackChecks ways = new WayBackChecks();
+        WayBackChecks ways = new WayBackChecks(now);
         Set<String> gone = new TreeSet<>();
         for (PlannedConnection c : where(c -> c.read() && c.changes())) {
             Optional<Plugin> row = catalog.flatMap(c::wayBack);
-            String build =
-                    c.plugin()
-                            + " "
-                            + row.map(Plugin::build)
-                                    .orElse(new PluginBuild(c.before(), ""))
-                                    .label();
             if (row.isEmpty()) {
-                gone.add(build);
+                gone.add(c.plugin() + " " + new PluginBuild(c.before(), "").label());
             } else {
-                ways.add(
-                        build,
-                        new SharedFiles(catalog.orElseThrow())
-                                .afterMove(row.get(), c.after().orElseThrow()));
+                ways.add(row.get(), c.after().orElseThrow());
             }
         }
         ways.writeTo(found);

@@ -14,12 +14,14 @@ import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
 import dev.reseat.vault.snapshot.NextStart;
+import dev.reseat.vault.snapshot.SharedFiles;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -34,7 +36,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Finds the database connections that a plan closes, and the requests that move them.
-record ConnectionPlanner(ClusterSnapshot snapshot, FailedReloads failures) {
+record ConnectionPlanner(ClusterSnapshot snapshot, FailedReloads failures, SharedFiles files) {
+    ConnectionPlanner(Assessment now) {
+        this(now.snapshot(), now.failures(), now.files());
+    }
+
     List<PlannedConnection> connections(ReloadTarget target, List<PlannedMount> mounts) {
         List<DatabaseConnection> all =
                 snapshot.databases().known().orElse(Databases.NONE).connections();
@@ -83,7 +89,10 @@ record ConnectionPlanner(ClusterSnapshot snapshot, FailedReloads failures) {
                 pinned(c.plugin()),
                 c.verifies(),
                 starts.map(Plugin::build).orElse(null),
-                starts.filter(row -> failed(c, row.build())).isPresent());
+                starts.filter(row -> failed(c, row.build())).isPresent(),
+                starts.flatMap(row -> files.rivals(row).stream().findFirst())
+                        .map(Plugin::build)
+                        .orElse(null));
     }
 
     /// A lost answer counts for a day, because not every token may reset. A past failure counts only if the connection returns to that build.

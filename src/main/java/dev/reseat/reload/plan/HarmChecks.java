@@ -11,13 +11,13 @@ import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RiskKind;
 import dev.reseat.reload.StartEvidence;
 import dev.reseat.reload.Step;
-import dev.reseat.reload.advice.SharedFiles;
 import dev.reseat.reload.advice.Unpinning;
 import dev.reseat.reload.advice.WayBack;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Capabilities;
@@ -42,7 +42,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
     void add() {
         what();
         wayBack();
-        snapshot().catalog().known().ifPresent(c -> WayBackChecks.unreadFiles(c, plan, found));
+        new WayBackChecks(assessment).unreadFiles(plan, found);
     }
 
     private void what() {
@@ -53,11 +53,11 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
         } else if (plan.mounts().isEmpty()) {
             found.stop(Code.NO_MOUNTS, "None of the selected mounts can be reloaded.");
         }
+        snapshot()
+                .catalog()
+                .known()
+                .ifPresent(c -> new FileChecks(assessment, c, plan, found).add(evidence.start()));
         if (plan.mounts().stream().anyMatch(PlannedMount::external)) {
-            snapshot()
-                    .catalog()
-                    .known()
-                    .ifPresent(c -> new FileChecks(assessment, c, plan).addTo(found, evidence));
             failures();
             tainted();
             cannotSave();
@@ -296,7 +296,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
     private void wayBack() {
         Set<Right> missing = settings();
         Optional<Catalog> catalog = snapshot().catalog().known();
-        WayBackChecks ways = new WayBackChecks();
+        WayBackChecks ways = new WayBackChecks(assessment);
         TreeSet<String> gone = new TreeSet<>();
         TreeSet<String> unversioned = new TreeSet<>();
         TreeSet<String> needed = new TreeSet<>();
@@ -339,13 +339,10 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
                     }
                     continue;
                 }
-                SharedFiles.State file =
-                        known.row(m.path().type(), m.plugin(), before.version())
-                                .map(old -> new SharedFiles(known).afterMove(old, to.version()))
-                                .orElse(SharedFiles.State.UNREAD);
-                if (file == SharedFiles.State.SHARED
+                Plugin old = known.row(m.path().type(), m.plugin(), before.version()).orElseThrow();
+                if (ways.losesFile(old, to.version())
                         || (snapshot().rights().known().isPresent() && !lacks(undoing(m)))) {
-                    ways.add(build, file);
+                    ways.add(old, to.version());
                 } else if (!missing.contains(undoing(m))) {
                     needed.add(undoing(m).toString());
                 }

@@ -18,8 +18,10 @@ import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.NextStart;
-import dev.reseat.vault.snapshot.ReplacedFiles;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.SharedFiles;
 import dev.reseat.vault.snapshot.TokenFacts;
 import dev.reseat.vault.traits.ServerTraits;
 import java.time.Duration;
@@ -84,7 +86,7 @@ final class PlanChecks {
                 failures.addTo(found, now);
                 token();
                 evidence.checks().forEach(found::add);
-                new ConnectionChecks(snapshot, plan, found).move(c);
+                new ConnectionChecks(assessment, plan, found).move(c);
                 snapshot.catalog()
                         .known()
                         .ifPresent(
@@ -96,30 +98,57 @@ final class PlanChecks {
         return found.all();
     }
 
-    /// A node that takes over starts every mount anew, also if it has run plugins as a standby.
+    /// A node that takes over starts every mount and connection anew, also if it has run plugins as a standby.
     private void mountsAfterStepDown() {
-        Map<String, List<String>> byCause = new LinkedHashMap<>();
-        for (Assessment.Assessed a : assessment.mounts()) {
-            Optional<String> why =
-                    switch (a.next()) {
-                        case NextStart.NoRow _ -> Optional.of("the version isn’t in the catalog");
-                        case NextStart.Row(Plugin row, _) ->
-                                assessment
-                                        .replaced()
-                                        .by(row)
-                                        .map(higher -> ReplacedFiles.clause(row, higher));
-                        default -> Optional.empty();
-                    };
-            why.ifPresent(cause ->
-                    byCause.computeIfAbsent(cause, _ -> new ArrayList<>())
-                            .add(a.location().seenFrom(snapshot.namespace())));
+        Map<NextStart, List<String>> users = new LinkedHashMap<>();
+        assessment
+                .mounts()
+                .forEach(a ->
+                        users.computeIfAbsent(a.next(), _ -> new ArrayList<>())
+                                .add(a.location().seenFrom(snapshot.namespace())));
+        List<String> unregistered =
+                users.entrySet().stream()
+                        .filter(e -> e.getKey() instanceof NextStart.NoRow)
+                        .flatMap(e -> e.getValue().stream())
+                        .toList();
+        if (!unregistered.isEmpty()) {
+            found.warn(
+                    RiskKind.NODE_RESTARTS,
+                    Code.SUCCESSOR_CANNOT_START,
+                    "The next active node can’t start %s: the version isn’t in the catalog."
+                            .formatted(Plurals.some(unregistered)));
         }
-        byCause.forEach((cause, mounts) ->
+        snapshot.databases()
+                .known()
+                .orElse(Databases.NONE)
+                .connections()
+                .forEach(c ->
+                        users.computeIfAbsent(c.next(snapshot.catalog()), _ -> new ArrayList<>())
+                                .add(c.label()));
+        List<String> standbys =
+                new RunningNodes(snapshot)
+                        .all().stream().filter(n -> !n.active()).map(Node::name).toList();
+        users.forEach((next, names) -> {
+            Optional<SharedFiles.Doubt> doubt = assessment.files().doubt(next);
+            if (doubt.isPresent()) {
                 found.warn(
                         RiskKind.NODE_RESTARTS,
                         Code.SUCCESSOR_CANNOT_START,
-                        "The next active node can’t start %s: %s."
-                                .formatted(Plurals.some(mounts), cause)));
+                        "The next active node may not start %s: %s."
+                                .formatted(Plurals.some(names), doubt.get().why()));
+            } else if (next instanceof NextStart.Row(Plugin row, _)
+                    && !assessment.files().rivals(row).isEmpty()
+                    && !standbys.isEmpty()) {
+                found.warn(
+                        RiskKind.NODE_RESTARTS,
+                        new Check(
+                                Check.Level.WARNING,
+                                Code.SHARED_FILE,
+                                standbys,
+                                FileChecks.makeSure(standbys, row),
+                                new StandbyFiles(snapshot, found).comparison(plan, row)));
+            }
+        });
     }
 
     private void reload() {
@@ -139,7 +168,7 @@ final class PlanChecks {
         new PinChecks(assessment, plan, found).add();
         new EntryChecks(assessment, plan, found).add();
         new ReplicationChecks(snapshot, plan, found).add();
-        new ConnectionChecks(snapshot, plan, found).reload();
+        new ConnectionChecks(assessment, plan, found).reload();
         List<String> foreign =
                 WayBack.overwritten(plan).stream()
                         .map(m -> m.path() + " to " + setVersion(m))

@@ -26,7 +26,7 @@ import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.MissedMoves;
 import dev.reseat.vault.snapshot.NextStart;
-import dev.reseat.vault.snapshot.ReplacedFiles;
+import dev.reseat.vault.snapshot.SharedFiles;
 import dev.reseat.vault.snapshot.TokenFacts;
 import dev.reseat.vault.traits.ServerTraits;
 import java.time.InstantSource;
@@ -113,7 +113,7 @@ public final class Planner {
                                 builds.at(nodes.getFirst(), m),
                                 next,
                                 pinned,
-                                assessment.replaced()));
+                                assessment.files()));
                 if (choice.nodeByNode()) {
                     nodes.replaceAll(n -> builds.needsRestart(n, m, next) ? n.restarted() : n);
                 }
@@ -122,7 +122,7 @@ public final class Planner {
         if (!choice.nodes().isEmpty() && mounts.stream().anyMatch(PlannedMount::changes)) {
             nodes.replaceAll(n -> ExpectedNodes.forChange(n, traits));
         }
-        ConnectionPlanner databases = new ConnectionPlanner(snapshot, assessment.failures());
+        ConnectionPlanner databases = new ConnectionPlanner(assessment);
         List<PlannedConnection> connections = databases.connections(choice.target(), mounts);
         FailureChecks failures = new FailureChecks(assessment, choice, mounts, connections);
         List<MountPath> canaries = failures.canaries();
@@ -236,10 +236,10 @@ public final class Planner {
             @Nullable PluginBuild running,
             NextStart next,
             String pinned,
-            ReplacedFiles files) {
+            SharedFiles files) {
         Optional<Plugin> rival =
                 next instanceof NextStart.Row(Plugin row, _)
-                        ? files.rivalOf(row)
+                        ? files.rivals(row).stream().findFirst()
                         : Optional.empty();
         return new PlannedMount(
                 mount.path(),

@@ -369,14 +369,17 @@ final class StandbyFiles {
 
     /// Returns the commands that compare the file of a row with its sha256.
     String comparison(ReloadPlan plan, Plugin row) {
+        return comparison(PodCommands.of(plan), row);
+    }
+
+    String comparison(Optional<PodCommands> inPods, Plugin row) {
         if (fromImage(row)) {
             return "";
         }
         String path =
                 "PLUGIN_DIRECTORY/"
                         + folder(row).map(ReleaseFolder::file).orElseGet(() -> file(row));
-        return PodCommands.of(plan)
-                .map(pods -> pods.checksum(addresses(), path, row.build().sha256()))
+        return inPods.map(pods -> pods.checksum(addresses(), path, row.build().sha256()))
                 .or(() -> checksum(row, path))
                 .orElse("");
     }

@@ -12,6 +12,7 @@ import dev.reseat.reload.Step;
 import dev.reseat.reload.plan.SharedProcesses.Member;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
@@ -21,10 +22,11 @@ import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.ProcessKey;
-import dev.reseat.vault.snapshot.ReplacedFiles;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -100,21 +102,42 @@ public final class StrandedMounts {
                     now);
             return;
         }
-        // If the plan starts the higher version, the file can't hold the lower one.
-        Set<String> started = started(plan, process.type(), process.plugin());
-        now.replaced()
-                .by(row.get())
-                .or(() ->
-                        now.replaced()
-                                .rivalOf(row.get())
-                                .filter(higher -> started.contains(higher.build().version())))
-                .ifPresent(higher ->
-                        add(
-                                process,
-                                ReplacedFiles.clause(row.get(), higher),
-                                "give each version a file of its own",
-                                members,
-                                now));
+        // Whichever version is higher, the file can't hold both.
+        Optional<Plugin> rival =
+                started(plan, process.type(), process.plugin()).stream()
+                        .sorted()
+                        .flatMap(version -> now.files().rival(row.get(), version).stream())
+                        .findFirst();
+        if (rival.isPresent()) {
+            add(
+                    process,
+                    "%s needs the file of %s".formatted(rival.get().fullName(), label),
+                    "give each version a file of its own",
+                    members,
+                    now);
+            return;
+        }
+        Map<NodeAddress, String> doubts = new LinkedHashMap<>();
+        plan.nodes()
+                .forEach(node ->
+                        FileChecks.doubt(now, plan, row.get(), node)
+                                .ifPresent(doubt -> doubts.put(node.asked(), doubt.why())));
+        if (!doubts.isEmpty()) {
+            // A reload can also reach nodes that its plan doesn't list.
+            List<Member> there =
+                    members.stream()
+                            .filter(m ->
+                                    doubts.containsKey(m.node())
+                                            || plan.nodes().stream()
+                                                    .noneMatch(n -> n.asked().equals(m.node())))
+                            .toList();
+            add(
+                    process,
+                    doubts.values().iterator().next(),
+                    "compare the file’s sha256 on each node",
+                    there,
+                    now);
+        }
     }
 
     private static Set<String> started(ReloadPlan plan, PluginType type, String plugin) {
@@ -189,14 +212,14 @@ public final class StrandedMounts {
                 found.warn(
                         RiskKind.FAILS,
                         Code.NEIGHBOR_CANNOT_START,
-                        "%s may restart too, and would stay down, because %s. %s"
+                        "%s may restart too, and then stay down, because %s. %s"
                                 .formatted(names(atStake, here), l.why(), cure));
             } else if (!together.isEmpty()
                     && plan.choice().target() instanceof ReloadTarget.OfMounts) {
                 found.warn(
                         RiskKind.HITS_OTHERS,
                         Code.RELOADS_TOGETHER,
-                        "%s are reloaded in one request. A first mount would take the others down, because %s."
+                        "%s are reloaded in one request. A first mount could take the others down, because %s."
                                 .formatted(names(together, here), l.why()));
             }
         }

@@ -9,6 +9,7 @@ import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
 import dev.reseat.vault.Cluster;
+import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.Probe;
@@ -144,7 +145,7 @@ final class BuildTrial {
             if (alone() && PluginProgram.missing(words)) {
                 List.copyOf(waiting).forEach(node -> end(node, new WouldFail(words)));
             }
-            endAll(words);
+            endAll(ofFirstBuild(words));
             return;
         }
         Answer mounted = requests.mount();
@@ -157,6 +158,7 @@ final class BuildTrial {
         error =
                 TemporaryMountRequests.error(mounted)
                         .or(() -> requests.awaitStarted(reached))
+                        .map(this::ofFirstBuild)
                         .or(() ->
                                 requests.register(mount.tried(), after)
                                         .map(w -> PluginProgram.missing(w) ? ACTIVE_FIRST : w));
@@ -169,6 +171,14 @@ final class BuildTrial {
         for (PlannedNode node : List.copyOf(waiting)) {
             end(node, tryAt(node, mount, requests));
         }
+    }
+
+    /// Keeps an error of the build that runs now from reading like one of the new build.
+    private String ofFirstBuild(String error) {
+        return !alone() && PluginErrorGuide.wrongSum(error)
+                ? "a rehearsal begins with %s, which runs now, and the file of that build is gone. Compare the sha256 on each node instead"
+                        .formatted(first.label())
+                : error;
     }
 
     private Outcome tryAt(PlannedNode node, TemporaryMount mount, TemporaryMountRequests requests) {

@@ -164,9 +164,10 @@ record AdvisedSteps(NextSteps steps, Set<MountPath> own, boolean movesOn, boolea
         return switch (step) {
             case NextStep reload ->
                     reloadsOwn(reload) ? reloadWords(reload) : wordsWithMounts(reload);
-            case NextConnectionMove move when move.kind() == Kind.GO_BACK ->
+            case NextConnectionMove move
+                    when move.kind() == Kind.GO_BACK || move.kind() == Kind.MOVE ->
                     Messages.text(
-                            "reload.next.goBack",
+                            move.kind() == Kind.MOVE ? "reload.next.move" : "reload.next.goBack",
                             move.target().label(),
                             Plurals.of(move.target().connections().size(), "connection"));
             case NextConnectionMove move ->

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// The plugin catalog of a cluster, from `sys/plugins/catalog`, and its pins from `sys/plugins/pins` if the server has
 /// them.
@@ -189,26 +190,24 @@ public final class Catalog {
                 .toList();
     }
 
-    /// Finds the rows whose file a higher version of their plugin is registered with, under another sha256. Each has the highest such
-    /// version. An entry without a sha256 starts whatever its file holds, and one of an image has no file.
-    public Map<Plugin, Plugin> overwritten() {
-        Map<List<Object>, Plugin> highest = new HashMap<>();
-        Map<Plugin, Plugin> found = new HashMap<>();
-        for (Plugin row :
+    /// Finds the versions of a plugin that are registered with one file under different sums. An entry of an image has no file.
+    ///
+    /// @return for each of them all rows of its file, the highest version first
+    public Map<Plugin, List<Plugin>> sharedFiles() {
+        Map<Plugin, List<Plugin>> shared = new HashMap<>();
+        for (List<Plugin> rows :
                 files.keySet().stream()
                         .filter(this::hasOwnFile)
                         .sorted(ORDER.reversed())
-                        .toList()) {
-            Plugin higher =
-                    highest.putIfAbsent(
-                            List.of(row.type(), row.name(), file(row).orElseThrow()), row);
-            if (higher != null
-                    && !row.build().withoutSum()
-                    && !higher.build().sha256().equals(row.build().sha256())) {
-                found.put(row, higher);
+                        .collect(
+                                Collectors.groupingBy(
+                                        row -> List.of(row.type(), row.name(), file(row))))
+                        .values()) {
+            if (rows.stream().map(row -> row.build().sha256()).distinct().count() > 1) {
+                rows.forEach(row -> shared.put(row, rows));
             }
         }
-        return found;
+        return shared;
     }
 
     private boolean hasOwnFile(Plugin row) {

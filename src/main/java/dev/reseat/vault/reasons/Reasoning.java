@@ -114,8 +114,8 @@ public record Reasoning(String question, String answer, String quote, List<Reaso
                             + (d.everywhere() ? "?" : " on " + NodeReports.joined(d.nodes()) + "?");
             case MountState.CannotSave _ -> "Why can’t it save?";
             case MountState.Differs _ -> "Why do its nodes differ?";
-            case MountState.NoCatalogRow _, MountState.FileReplaced _ ->
-                    "Why would its next start fail?";
+            case MountState.NoCatalogRow _ -> "Why would its next start fail?";
+            case MountState.FileReplaced _ -> "Why could its next start fail?";
             case MountState.Unknown _, MountState.Unanswered _, MountState.Doubted _ ->
                     "Why is its state unknown?";
             case MountState.InOrder _ ->

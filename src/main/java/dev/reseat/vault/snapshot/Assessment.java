@@ -48,7 +48,7 @@ public final class Assessment {
     private final Map<MountLocation, List<FailedReload>> failuresByMount;
     private final int failed;
     private final boolean nodesOutdated;
-    private final ReplacedFiles replaced;
+    private final SharedFiles files;
 
     /// The same without the failures; null if this has none.
     private final @Nullable Assessment shown;
@@ -153,7 +153,7 @@ public final class Assessment {
             return state instanceof MountState.Down d && d.nodes().contains(node.name());
         }
 
-        /// Returns true if it works, but its next start would fail.
+        /// Returns true if it works, but its next start would fail, or may.
         public boolean cannotStartAgain() {
             return state instanceof MountState.NoCatalogRow
                     || state instanceof MountState.FileReplaced;
@@ -203,8 +203,8 @@ public final class Assessment {
                 failures.standing().stream().collect(groupingBy(FailedReload::mount));
         Set<MountLocation> doubted =
                 failures.doubts().stream().map(FailedReload::mount).collect(Collectors.toSet());
-        this.replaced = new ReplacedFiles(snapshot, failures);
-        List<Assessed> marked = replaced.mark(assessed);
+        this.files = new SharedFiles(snapshot, failures);
+        List<Assessed> marked = files.mark(assessed);
         List<Assessed> mounts =
                 failuresByMount.isEmpty() && doubted.isEmpty()
                         ? marked
@@ -395,8 +395,8 @@ public final class Assessment {
         return failures;
     }
 
-    public ReplacedFiles replaced() {
-        return replaced;
+    public SharedFiles files() {
+        return files;
     }
 
     /// Finds the standing failure that tells why a mount is down, if its node only says that it has no backend.
@@ -422,6 +422,14 @@ public final class Assessment {
                 .map(a -> a.mount().running())
                 .filter(failure::tried)
                 .isPresent();
+    }
+
+    /// Returns false if the mount of a failure is known to be gone.
+    public boolean stillHas(FailedReload failure) {
+        return !failure.mount().namespace().equals(snapshot.namespace())
+                || mount(failure.mount().path())
+                        .filter(a -> failure.isAbout(a.mount().accessor()))
+                        .isPresent();
     }
 
     /// Lists the recent reloads without an answer whose build may still run.

@@ -276,6 +276,10 @@ public record FailedReload(
 
     /// Formats the time alike on every computer, because plans and reports keep it.
     public String when() {
-        return TIME.format(at);
+        return when(at);
+    }
+
+    static String when(Instant time) {
+        return TIME.format(time);
     }
 }

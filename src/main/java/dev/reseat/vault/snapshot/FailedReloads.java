@@ -3,7 +3,6 @@ package dev.reseat.vault.snapshot;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountLocation;
-import dev.reseat.vault.plugins.Plugin;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -19,7 +18,7 @@ import java.util.stream.Stream;
 /// @param doubts recent ones about neighbors that may have failed unseen, since which nothing has changed
 /// @param unread why failures may be missing, as a sentence; empty if none is
 /// @param unreadNote the same for failures of any age, which may only be notes
-/// @param restarted the catalog rows that have started well, although a higher version is registered with their file
+/// @param starts the evidence for [SharedFiles], whether they have failed or not
 public record FailedReloads(
         List<FailedReload> standing,
         List<FailedReload> old,
@@ -28,7 +27,7 @@ public record FailedReloads(
         List<FailedReload> doubts,
         String unread,
         String unreadNote,
-        Set<Plugin> restarted) {
+        List<FileStart> starts) {
     public static final FailedReloads NONE =
             new FailedReloads(List.of(), List.of(), List.of(), List.of(), List.of(), "", "");
 
@@ -41,7 +40,7 @@ public record FailedReloads(
         past = List.copyOf(past);
         unanswered = List.copyOf(unanswered);
         doubts = List.copyOf(doubts);
-        restarted = Set.copyOf(restarted);
+        starts = List.copyOf(starts);
     }
 
     public FailedReloads(
@@ -52,7 +51,12 @@ public record FailedReloads(
             List<FailedReload> doubts,
             String unread,
             String unreadNote) {
-        this(standing, old, past, unanswered, doubts, unread, unreadNote, Set.of());
+        this(standing, old, past, unanswered, doubts, unread, unreadNote, List.of());
+    }
+
+    public FailedReloads with(List<FileStart> newer) {
+        return new FailedReloads(
+                standing, old, past, unanswered, doubts, unread, unreadNote, newer);
     }
 
     /// Returns the reloads that no success has followed: standing failures, notes, lost answers and doubts.
@@ -117,7 +121,7 @@ public record FailedReloads(
                 doubts.stream().filter(f -> !mounts.test(f.mount())).toList(),
                 unread,
                 unreadNote,
-                restarted);
+                starts);
     }
 
     /// Says that the last reload of one mount failed, where, when and with which words.

@@ -29,7 +29,7 @@ public sealed interface MountState {
     /// Its next start will fail.
     record NoCatalogRow(String why) implements MountState {}
 
-    /// It works, but its next start will probably fail. See [ReplacedFiles].
+    /// It works, but its file may hold another build, so that its next start would fail. See [SharedFiles].
     record FileReplaced(String why) implements MountState {}
 
     /// The state can't be determined.

@@ -168,7 +168,7 @@ class StrandedMountsTest {
                 Level.WARNING,
                 Code.NEIGHBOR_CANNOT_START,
                 "crm/",
-                "taken the file");
+                "needs the file");
     }
 
     @Test

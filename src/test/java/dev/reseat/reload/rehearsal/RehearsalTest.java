@@ -279,6 +279,13 @@ class RehearsalTest {
                 sent().subList(6, 9));
     }
 
+    @Test
+    void aFirstBuildWhoseFileIsGoneIsNoErrorOfTheNewOne() {
+        cluster.answers(DONE, new Answer.Failed(400, "checksums did not match", List.of()));
+        String why = assertInstanceOf(CannotTell.class, rehearse().getFirst()).why();
+        assertTrue(why.contains("begins with v1.0.0") && why.contains("is gone"), why);
+    }
+
     /// Its active node refuses a mount that it can't start, which harms nothing.
     @Test
     void aServerWhoseStandbysRunNoPluginsStartsTheNewVersionAtOnce() {

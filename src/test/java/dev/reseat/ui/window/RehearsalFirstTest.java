@@ -81,10 +81,10 @@ class RehearsalFirstTest {
                     plan(setBack("docs", replaced).withRights(Example.known(Trials.all())));
             assertFalse(window.laidOut().lookup("#reload-rehearse").isVisible());
             assertTrue(says(window, "#reload-reason", "You can’t rehearse this, because"));
-            assertTrue(says(window, "#reload-risks", "use one file"));
+            assertTrue(says(window, "#reload-risks", "only one of them can start"));
 
             window.press("#reload-review").arrange();
-            assertTrue(says(window, "#reload-confirm-risks", "use one file"));
+            assertTrue(says(window, "#reload-confirm-risks", "only one of them can start"));
         });
     }
 

@@ -5,6 +5,7 @@ import static dev.reseat.ui.window.fixtures.Gallery.picture;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeClock;
 import dev.reseat.fakes.LivingCluster;
+import dev.reseat.fakes.Plans;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.vault.plugins.MountPath;
@@ -25,26 +26,26 @@ class UpgradePicturesTest {
         return Stream.of(
                 picture(
                         "upgrade-replaced",
-                        () -> window(LivingCluster::overwriteOldProgram),
+                        () -> window(cluster -> cluster.putFile(Plans.NEW)),
                         w -> w.model.detailsHistory().open(DETAILS),
                         "file replaced",
                         "Move 2 mounts to v2.0.0…"),
                 picture(
                         "upgrade-move",
-                        () -> window(LivingCluster::overwriteOldProgram),
+                        () -> window(cluster -> cluster.putFile(Plans.NEW)),
                         w -> {
                             w.model.detailsHistory().open(DETAILS);
                             w.press("#details-move-on");
                         },
-                        "the new file of docs v2.0.0"),
+                        "the file of docs v2.0.0"),
                 picture(
                         "upgrade-reload",
-                        () -> window(LivingCluster::overwriteOldProgram),
+                        () -> window(cluster -> cluster.putFile(Plans.NEW)),
                         w -> {
                             w.model.detailsHistory().open(DETAILS);
                             w.press("#details-reload");
                         },
-                        "would probably stay down",
+                        "may stay down",
                         "Reload anyway"),
                 picture(
                         "upgrade-active-first",

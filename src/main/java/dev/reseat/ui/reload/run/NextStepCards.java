@@ -264,7 +264,12 @@ final class NextStepCards {
                     move.without()
                             .map(c -> Messages.text("run.connections.without", c.name()))
                             .orElse(Messages.text("run.continue"));
-            case RETRY, HEAL, STEP_DOWN, DUE, MOVE -> Messages.text("run.connections.retry");
+            case MOVE ->
+                    Messages.text(
+                            "reload.next.move",
+                            move.target().label(),
+                            Plurals.of(move.target().connections().size(), "connection"));
+            case RETRY, HEAL, STEP_DOWN, DUE -> Messages.text("run.connections.retry");
         };
     }
 

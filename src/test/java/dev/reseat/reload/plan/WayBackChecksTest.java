@@ -1,4 +1,4 @@
-package dev.reseat.reload.advice;
+package dev.reseat.reload.plan;
 
 import static dev.reseat.fakes.Plans.NEW;
 import static dev.reseat.fakes.Plans.OLD;
@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
+import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
@@ -37,7 +38,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// No way back is promised to a version whose file is overwritten or unknown, for mounts and for database connections.
-class SharedFilesTest {
+class WayBackChecksTest {
     private static final List<PluginBuild> BUILDS = List.of(OLD, NEW, Example.build("v3.0.0"));
     private static final MountPath ENGINE = MountPath.secret("db");
 
@@ -108,6 +109,18 @@ class SharedFilesTest {
     }
 
     @Test
+    void aPlanWarnsOnceForAFileWithSeveralOldVersions() {
+        for (ReloadPlan plan : moves(cluster(NEW, "a", "a", "a"), BUILDS.getLast())) {
+            assertEquals(
+                    List.of(Code.NEEDS_NEW_FILE, Code.SHARED_FILE),
+                    plan.checks().stream()
+                            .map(Check::code)
+                            .filter(code -> code == Code.SHARED_FILE || code == Code.NEEDS_NEW_FILE)
+                            .toList());
+        }
+    }
+
+    @Test
     void aLowerVersionWithTheSameFileDoesNotBarTheWayBack() {
         moves(cluster(NEW, "a", "a", "b"), BUILDS.getLast())
                 .forEach(p -> assertSays(p, PASS, Code.WAY_BACK, "v2.0.0"));
@@ -130,13 +143,15 @@ class SharedFilesTest {
             Assessment now = Assessment.of(cluster);
             for (ReloadPlan plan : moves(cluster, OLD)) {
                 assertSays(plan, WARNING, Code.SHARED_FILE);
-                assertEquals(1, SharedFiles.overwritten(now, plan).size());
+                assertEquals(
+                        1,
+                        plan.checks().stream().filter(c -> c.code() == Code.SHARED_FILE).count());
             }
-            assertTrue(SharedFiles.risksWorkingMount(now, moves(cluster, OLD).getFirst()));
+            assertTrue(WayBackChecks.risksWorkingMount(now, moves(cluster, OLD).getFirst()));
         }
         ClusterSnapshot before = cluster(OLD, "a", "a");
         assertFalse(
-                SharedFiles.risksWorkingMount(
+                WayBackChecks.risksWorkingMount(
                         Assessment.of(before), moves(before, NEW).getFirst()));
     }
 }

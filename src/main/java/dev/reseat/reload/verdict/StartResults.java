@@ -1,0 +1,218 @@
+package dev.reseat.reload.verdict;
+
+import dev.reseat.reload.Check;
+import dev.reseat.reload.PlannedConnection;
+import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadTarget.Connections.Config;
+import dev.reseat.reload.Step;
+import dev.reseat.reload.state.ConnectionResults;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.ReloadRun.Placed;
+import dev.reseat.reload.state.StepState;
+import dev.reseat.vault.PluginErrorGuide;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.FileStart;
+import dev.reseat.vault.snapshot.FileStart.Outcome;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Finds what the starts of an ended run have shown about their files. Only the answer to a start tells of a failure, because a probe
+/// can restart the build that ran before. Pure.
+public final class StartResults {
+    private final ReloadRun run;
+    private final ReloadPlan plan;
+    private final Instant ended;
+
+    /// The last start of each build at each node.
+    private final Map<List<Object>, FileStart> found = new LinkedHashMap<>();
+
+    private final Map<Integer, Long> buildsOfStep = new HashMap<>();
+
+    private StartResults(ReloadRun run) {
+        this.run = run;
+        this.plan = run.plan();
+        this.ended = run.endedAt().orElse(plan.origin().madeAt());
+    }
+
+    /// Returns them with the newest first.
+    public static List<FileStart> of(ReloadRun run) {
+        StartResults results = new StartResults(run);
+        ReloadResults remembered = ReloadResults.of(run);
+        results.addMounts(remembered.succeeded());
+        results.addConnections(remembered.rejected());
+        return List.copyOf(results.found.values()).reversed();
+    }
+
+    private void addMounts(List<ReloadResults.Success> succeeded) {
+        Map<List<Object>, ReloadResults.Success> good = new HashMap<>();
+        succeeded.forEach(s -> good.put(List.of(s.mount(), s.node().name()), s));
+        List<Placed> cells =
+                run.placedCells()
+                        .filter(p -> run.touched(p.place()))
+                        .sorted(Comparator.comparingInt(p -> run.stepOf(p.place())))
+                        .toList();
+        for (Placed p : cells) {
+            PlannedMount mount = p.mount();
+            PluginBuild build = mount.expected().orElse(null);
+            ReloadResults.Success success = good.get(List.of(plan.locate(mount), p.node().name()));
+            Outcome outcome = success == null ? failure(p).orElse(null) : Outcome.WORKED;
+            if (build == null || outcome == null) {
+                continue;
+            }
+            // Reports of Vault Enterprise name no node, but all of them speak for every node.
+            boolean ofAll =
+                    success != null && success.reports() > 0 && !run.reports().unconfirmed();
+            FailedReload.At node =
+                    new FailedReload.At(
+                            p.node().name(),
+                            p.node().asked(),
+                            plan.traits().othersRunPlugins() && !ofAll);
+            Set<PluginBuild> others =
+                    others(
+                            build,
+                            mount.rival(),
+                            mount.ran().map(PluginBuild::version).orElse(build.version()),
+                            ReloadPlan.startsBefore(mount));
+            add(
+                    new FileStart(
+                            mount.path().type(),
+                            mount.plugin(),
+                            build,
+                            others,
+                            plan.locate(mount),
+                            "",
+                            node,
+                            outcome,
+                            ended));
+        }
+    }
+
+    private Optional<Outcome> failure(Placed p) {
+        Step step = plan.steps().get(run.stepOf(p.place()));
+        if (p.place().node() != plan.askedNode(step)
+                || !(run.answer(step.number()).orElse(null) instanceof Answer.Failed answer)) {
+            return Optional.empty();
+        }
+        Optional<String> named =
+                answer.items().stream()
+                        .filter(item -> item.mount().equals(p.mount().path().value()))
+                        .map(Answer.Item::cause)
+                        .findFirst();
+        // An error without a name is about this build only if the request has started no other.
+        boolean alone =
+                answer.items().isEmpty()
+                        && buildsOfStep.computeIfAbsent(
+                                        step.number(),
+                                        _ ->
+                                                step.mounts().stream()
+                                                        .map(m -> plan.mounts().get(m).expected())
+                                                        .distinct()
+                                                        .count())
+                                == 1;
+        if (named.or(() -> Optional.of(answer.words()).filter(_ -> alone))
+                .filter(PluginErrorGuide::wrongSum)
+                .isPresent()) {
+            return Optional.of(Outcome.WRONG_SUM);
+        }
+        boolean shows =
+                p.mount()
+                        .expected()
+                        .filter(build ->
+                                build.equals(p.cell().seen()) && !build.equals(p.cell().before()))
+                        .isPresent();
+        return shows || named.filter(PluginErrorGuide::programRan).isPresent()
+                ? Optional.of(Outcome.RAN)
+                : Optional.empty();
+    }
+
+    private void addConnections(List<FailedReload> rejected) {
+        Map<Config, PlannedConnection> planned = new HashMap<>();
+        plan.connections().forEach(c -> planned.put(c.config(), c));
+        // After any other answer to a reload, a connection may never have closed.
+        boolean closed =
+                plan.changesSettings()
+                        || run.steps().stream()
+                                .allMatch(s ->
+                                        !s.touched()
+                                                || s instanceof StepState.Ended(_, Answer.Done _));
+        for (ConnectionResults.AtNode at : ConnectionResults.of(run).all()) {
+            Outcome outcome =
+                    switch (at.result().state()) {
+                        case CONNECTS, STARTS, UNTESTED -> closed ? Outcome.WORKED : null;
+                        case CANNOT_CONNECT -> Outcome.RAN;
+                        case CANNOT_START ->
+                                PluginErrorGuide.wrongSum(at.result().words())
+                                        ? Outcome.WRONG_SUM
+                                        : null;
+                        case BUILTIN, UNKNOWN, STANDBY_LACKS_FILE -> null;
+                    };
+            add(planned.get(at.result().connection()), outcome);
+        }
+        rejected.stream()
+                .filter(f -> PluginErrorGuide.wrongSum(f.words()))
+                .forEach(f ->
+                        add(
+                                planned.get(new Config(f.mount().path(), f.connection())),
+                                Outcome.WRONG_SUM));
+    }
+
+    private void add(@Nullable PlannedConnection c, @Nullable Outcome outcome) {
+        PluginBuild build = c == null ? null : c.starts();
+        if (c == null || build == null || outcome == null) {
+            return;
+        }
+        PlannedNode active = PlannedNode.activeOf(plan.nodes());
+        add(
+                new FileStart(
+                        PluginType.DATABASE,
+                        c.plugin(),
+                        build,
+                        others(build, c.rival(), c.before()),
+                        new MountLocation(plan.origin().namespace(), c.config().engine()),
+                        c.config().name(),
+                        new FailedReload.At(active.name(), active.asked(), false),
+                        outcome,
+                        ended));
+    }
+
+    /// Plans of 0.8.0 name no rival, but a version that a mount has left was registered too.
+    private static Set<PluginBuild> others(
+            PluginBuild started, @Nullable PluginBuild rival, String... left) {
+        Stream<PluginBuild> versions =
+                Stream.of(left)
+                        .filter(version ->
+                                !version.equals(started.version()) && !version.equals(Mount.LATEST))
+                        .map(version -> new PluginBuild(version, ""));
+        return Stream.concat(Stream.ofNullable(rival), versions).collect(Collectors.toSet());
+    }
+
+    /// A start that has joined a running process hasn't read the file.
+    private void add(FileStart start) {
+        boolean joined =
+                plan.checks().stream()
+                        .anyMatch(c ->
+                                c.code() == Check.Code.JOINS_PROCESS
+                                        && c.nodes().contains(start.node().name()));
+        if (!joined || start.outcome() == Outcome.WRONG_SUM) {
+            List<Object> key = List.of(start.type(), start.plugin(), start.build(), start.node());
+            found.remove(key);
+            found.put(key, start);
+        }
+    }
+}

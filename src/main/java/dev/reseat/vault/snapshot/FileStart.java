@@ -1,0 +1,50 @@
+package dev.reseat.vault.snapshot;
+
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.plugins.Versions;
+import java.time.Instant;
+import java.util.Set;
+
+/// A start by Reseat that has shown something about the file of a catalog row.
+///
+/// @param others the other builds that the catalog is known to have had by then; without a sha256 if only the version is known
+/// @param connection the name of the database connection that was started, below this mount; empty if the mount itself was
+public record FileStart(
+        PluginType type,
+        String plugin,
+        PluginBuild build,
+        Set<PluginBuild> others,
+        MountLocation mount,
+        String connection,
+        FailedReload.At node,
+        Outcome outcome,
+        Instant at) {
+    public enum Outcome {
+        WORKED,
+        /// The program has run, and failed afterwards.
+        RAN,
+        WRONG_SUM
+    }
+
+    public FileStart {
+        others = Set.copyOf(others);
+    }
+
+    /// Returns true if the file had this build, and false if it had any other.
+    boolean ran() {
+        return outcome != Outcome.WRONG_SUM;
+    }
+
+    /// Returns true if a build, or a higher one, was registered by then.
+    boolean knewOf(PluginBuild rival) {
+        for (PluginBuild other : others) {
+            int order = Versions.LOWEST_FIRST.compare(other.version(), rival.version());
+            if (order > 0 || (order == 0 && (other.sha256().isEmpty() || other.equals(rival)))) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

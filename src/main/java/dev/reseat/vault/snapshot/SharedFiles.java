@@ -1,0 +1,288 @@
+package dev.reseat.vault.snapshot;
+
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.traits.ServerTraits;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Says what a file holds that several versions of a plugin are registered with. No server shows that, so the only evidence is
+/// Reseat's newest start from the file. Without one, each version but the highest is in doubt. Pure.
+public final class SharedFiles {
+    private final ClusterSnapshot snapshot;
+    private final FailedReloads history;
+
+    /// The rows of each such file, the highest version first.
+    private final Map<Plugin, List<Plugin>> sharing;
+
+    /// The starts that still count for each such file, the newest first. The key is the file's highest row.
+    private final Map<Plugin, List<FileStart>> starts = new HashMap<>();
+
+    /// The reason why a row may not start from its file.
+    ///
+    /// @param other the row whose build the file is likeliest to hold instead
+    /// @param why a clause that claims no more than the evidence
+    /// @param failed the mount at which this row has failed on its sum; null if the doubt has another source
+    public record Doubt(Plugin row, Plugin other, String why, @Nullable MountLocation failed) {}
+
+    public SharedFiles(ClusterSnapshot snapshot, FailedReloads history) {
+        this.snapshot = snapshot;
+        this.history = history;
+        this.sharing = snapshot.catalog().known().map(Catalog::sharedFiles).orElse(Map.of());
+        for (FileStart start : history.starts()) {
+            row(start)
+                    .filter(row ->
+                            rivals(row).stream()
+                                    .limit(1)
+                                    .anyMatch(rival -> start.knewOf(rival.build())))
+                    .ifPresent(row ->
+                            starts.computeIfAbsent(highest(row), _ -> new ArrayList<>())
+                                    .add(start));
+        }
+    }
+
+    /// Lists the other builds that are registered with the file of a row, the highest first. A row without a sha256 has none, because
+    /// it starts whatever its file holds.
+    public List<Plugin> rivals(Plugin row) {
+        if (row.build().withoutSum()) {
+            return List.of();
+        }
+        return rows(row).stream().filter(other -> !sameProgram(row, other)).toList();
+    }
+
+    /// Finds the row of a version, if that is a rival.
+    public Optional<Plugin> rival(Plugin row, String version) {
+        return rivals(row).stream()
+                .filter(other -> other.build().version().equals(version))
+                .findFirst();
+    }
+
+    /// Returns true if a mount runs another build from the file of a row, or is set to one.
+    public boolean displaces(Plugin row, Assessed mount) {
+        return rows(row).stream()
+                .filter(other ->
+                        !sameProgram(row, other)
+                                && other.type() == mount.mount().path().type()
+                                && other.name().equals(mount.mount().plugin()))
+                .anyMatch(other ->
+                        other.build().equals(mount.mount().running())
+                                || (mount.next() instanceof NextStart.Row(Plugin next, _)
+                                        && next.equals(other)));
+    }
+
+    /// Finds a doubt at any node that runs a row.
+    public Optional<Doubt> doubt(Plugin row) {
+        if (rivals(row).isEmpty()) {
+            return Optional.empty();
+        }
+        return hosts(row).stream()
+                .flatMap(node -> doubt(row, node.name(), node.asked()).stream())
+                .findFirst();
+    }
+
+    public Optional<Doubt> doubt(NextStart next) {
+        return next instanceof NextStart.Row(Plugin row, _) ? doubt(row) : Optional.empty();
+    }
+
+    /// Finds a doubt at the active node.
+    public Optional<Doubt> doubtAtActive(NextStart next) {
+        if (!(next instanceof NextStart.Row(Plugin row, _))) {
+            return Optional.empty();
+        }
+        FailedReload.At active = hosts(row).getFirst();
+        return doubt(row, active.name(), active.asked());
+    }
+
+    public Optional<Doubt> doubt(Plugin row, String node, NodeAddress asked) {
+        List<Plugin> rivals = rivals(row);
+        if (rivals.isEmpty()) {
+            return Optional.empty();
+        }
+        FileStart start = evidence(row, node, asked).orElse(null);
+        if (start == null) {
+            return guess(row, rows(row));
+        }
+        Plugin tried = row(start).orElseThrow();
+        boolean own = sameProgram(row, tried);
+        if (own && start.ran()) {
+            return Optional.empty();
+        }
+        if (!own && !start.ran()) {
+            return guess(row, rows(row).stream().filter(p -> !sameProgram(p, tried)).toList());
+        }
+        String why =
+                "the file of %s had %s on %s on %s"
+                        .formatted(
+                                row.fullName(),
+                                own ? "another sha256" : "the build of " + tried.build().label(),
+                                start.node().name(),
+                                FailedReload.when(start.at()));
+        return Optional.of(
+                new Doubt(row, own ? rivals.getFirst() : tried, why, own ? start.mount() : null));
+    }
+
+    /// @param possible the rows that no start has ruled out, the highest first
+    private static Optional<Doubt> guess(Plugin row, List<Plugin> possible) {
+        Plugin highest = possible.getFirst();
+        if (sameProgram(row, highest)) {
+            return Optional.empty();
+        }
+        String why =
+                "%s is registered with the file of %s, and Reseat doesn’t know which build that holds"
+                        .formatted(highest.fullName(), row.build().label());
+        return Optional.of(new Doubt(row, highest, why, null));
+    }
+
+    /// Returns true if the newest start at a node has found the build of a row in its file.
+    public boolean shown(Plugin row, String node, NodeAddress asked) {
+        return evidence(row, node, asked)
+                .filter(FileStart::ran)
+                .flatMap(this::row)
+                .filter(ran -> sameProgram(row, ran))
+                .isPresent();
+    }
+
+    /// Returns true if each node that runs a row has a start, so that older ones can't matter.
+    public boolean startedEverywhere(Plugin row) {
+        return hosts(row).stream()
+                .allMatch(node -> newest(row, node.name(), node.asked()).isPresent());
+    }
+
+    private Optional<FileStart> evidence(Plugin row, String node, NodeAddress asked) {
+        return newest(row, node, asked).filter(start -> !overtaken(start, asked));
+    }
+
+    private Optional<FileStart> newest(Plugin row, String node, NodeAddress asked) {
+        return starts.getOrDefault(highest(row), List.of()).stream()
+                .filter(start -> start.node().covers(node, asked))
+                .findFirst();
+    }
+
+    /// Returns true if a mount or connection contradicts its start. Somebody else has started it since, perhaps from another file.
+    private boolean overtaken(FileStart start, NodeAddress node) {
+        if (!start.connection().isEmpty()) {
+            boolean failed =
+                    history.open()
+                            .anyMatch(f ->
+                                    f.mount().equals(start.mount())
+                                            && f.connection().equals(start.connection()));
+            Optional<String> pin =
+                    snapshot.catalog()
+                            .known()
+                            .flatMap(c -> c.pin(start.type(), start.plugin()))
+                            .map(Catalog.Pin::version);
+            return !failed
+                    && connections().stream()
+                            .filter(c ->
+                                    start.mount()
+                                                    .equals(
+                                                            new MountLocation(
+                                                                    snapshot.namespace(),
+                                                                    c.engine()))
+                                            && c.name().equals(start.connection()))
+                            .anyMatch(c -> contradicts(start, c.runs(pin)));
+        }
+        for (ExternalMounts.Row now : snapshot.external().rows()) {
+            if (now.mount().equals(start.mount())
+                    && now.node().equals(node)
+                    && now.unanswered().isEmpty()) {
+                return now.down().isEmpty()
+                        ? contradicts(start, now.running().version())
+                        : start.outcome() == FileStart.Outcome.WORKED;
+            }
+        }
+        return false;
+    }
+
+    /// @param works the version with which the mount or connection of a start works now
+    private boolean contradicts(FileStart start, String works) {
+        return start.ran()
+                ? rival(row(start).orElseThrow(), works).isPresent()
+                : start.build().version().equals(works);
+    }
+
+    /// Lists the nodes that start a row, the active one first. Never empty.
+    private List<FailedReload.At> hosts(Plugin row) {
+        ServerTraits traits = snapshot.traits();
+        boolean onStandbys = traits.othersRunPlugins() && row.type() != PluginType.DATABASE;
+        boolean onPlainStandbys = traits.standbys() == ServerTraits.Standbys.ANSWER_FOR_THEMSELVES;
+        List<FailedReload.At> hosts =
+                snapshot.nodes().known().orElse(List.of()).stream()
+                        .filter(n ->
+                                n.active()
+                                        || (onStandbys
+                                                && !snapshot.absent(n)
+                                                && (onPlainStandbys
+                                                        || n.role()
+                                                                == NodeRole.PERFORMANCE_STANDBY)))
+                        .sorted(Comparator.comparing(n -> !n.active()))
+                        .map(n -> new FailedReload.At(n.name(), n.asked(), true))
+                        .toList();
+        return hosts.isEmpty()
+                ? List.of(new FailedReload.At("", new NodeAddress(""), true))
+                : hosts;
+    }
+
+    private List<Plugin> rows(Plugin row) {
+        return sharing.getOrDefault(row, List.of(row));
+    }
+
+    private Plugin highest(Plugin row) {
+        return rows(row).getFirst();
+    }
+
+    private Optional<Plugin> row(FileStart start) {
+        return snapshot.catalog()
+                .known()
+                .flatMap(c -> c.row(start.type(), start.plugin(), start.build().version()))
+                .filter(row -> row.build().equals(start.build()));
+    }
+
+    private static boolean sameProgram(Plugin one, Plugin other) {
+        return one.build().sha256().equals(other.build().sha256());
+    }
+
+    private List<DatabaseConnection> connections() {
+        return snapshot.databases().known().orElse(Databases.NONE).connections();
+    }
+
+    /// Adds the doubts to the states of the mounts that have no other trouble. An engine gets those of its connections.
+    List<Assessed> mark(List<Assessed> mounts) {
+        if (sharing.isEmpty()) {
+            return mounts;
+        }
+        Map<NextStart, Optional<Doubt>> doubts = new HashMap<>();
+        Map<MountLocation, String> engines = new HashMap<>();
+        for (DatabaseConnection c : connections()) {
+            doubts.computeIfAbsent(c.next(snapshot.catalog()), this::doubt)
+                    .ifPresent(doubt ->
+                            engines.putIfAbsent(
+                                    new MountLocation(snapshot.namespace(), c.engine()),
+                                    "Its connection %s may not open again: %s."
+                                            .formatted(c.name(), doubt.why())));
+        }
+        List<Assessed> marked = new ArrayList<>(mounts.size());
+        for (Assessed a : mounts) {
+            boolean works =
+                    a.state() instanceof MountState.InOrder
+                            || a.state() instanceof MountState.FileReplaced;
+            MountState state =
+                    doubts.computeIfAbsent(a.next(), this::doubt)
+                            .map(doubt -> "It may not start again: %s.".formatted(doubt.why()))
+                            .or(() -> Optional.ofNullable(engines.get(a.location())))
+                            .<MountState>map(MountState.FileReplaced::new)
+                            .orElse(new MountState.InOrder());
+            marked.add(works ? a.with(state) : a);
+        }
+        return marked;
+    }
+}
