@@ -21,16 +21,26 @@ import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.reload.adviser.NextSteps.Offer;
 import dev.reseat.session.Health.Concern;
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.FailedReloads;
+import dev.reseat.vault.snapshot.FileStart;
 import dev.reseat.vault.snapshot.SharedFiles;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// The new build is copied over the old file and registered with a higher version, while the mounts stay set to the old one.
@@ -269,6 +279,61 @@ class ReplacedFileTest {
         vault.send(back);
         vault.cluster.putFile(Plans.OLD);
         assertEquals(List.of(), vault.concerns());
+    }
+
+    @Test
+    void aWayBackSaysNothingAboutAMendedBuildThatIsRegisteredLater() {
+        PluginBuild mended = Example.build(Plans.NEW.version(), "b".repeat(64));
+        assertEquals(List.of(), doubtsAfterStart(Plans.NEW, Plans.NEW, "docs/"));
+        assertEquals(List.of(mended), doubtsAfterStart(Plans.NEW, mended, "docs/"));
+        assertEquals(
+                List.of(Plans.NEW), doubtsAfterStart(Example.build("v3.0.0"), Plans.NEW, "docs/"));
+    }
+
+    @Test
+    void aStartOfAMountThatIsGoneCountsNoMore() {
+        assertEquals(List.of(Plans.NEW), doubtsAfterStart(Plans.NEW, Plans.NEW, "gone/"));
+    }
+
+    /// Lists what may have replaced the old build, after a good start of it.
+    private static List<PluginBuild> doubtsAfterStart(
+            PluginBuild rivalThen, PluginBuild rivalNow, String mount) {
+        List<Plugin> rows =
+                Stream.of(Plans.OLD, rivalNow)
+                        .map(build -> Example.row("docs/", "docs", build))
+                        .toList();
+        ClusterSnapshot now =
+                Example.snapshot(
+                                Example.VAULT_1_20,
+                                List.of(Example.mount("docs/", "docs", Plans.OLD)),
+                                rows)
+                        .withCatalog(
+                                Example.known(
+                                        new Catalog(rows, List.of())
+                                                .with(
+                                                        Map.of(
+                                                                rows.getFirst(),
+                                                                "docs",
+                                                                rows.getLast(),
+                                                                "docs"),
+                                                        Set.of())))
+                        .withExternal(
+                                Example.known(
+                                        Example.external(
+                                                Example.running("bao-0", "", "docs/", Plans.OLD))));
+        FileStart start =
+                new FileStart(
+                        PluginType.SECRET,
+                        "docs",
+                        Plans.OLD,
+                        Set.of(rivalThen),
+                        new MountLocation(Namespace.ROOT, new MountPath(mount)),
+                        "",
+                        new FailedReload.At("bao-0", Example.address("bao-0"), false),
+                        FileStart.Outcome.WORKED,
+                        Example.START);
+        return new SharedFiles(now, FailedReloads.NONE.with(List.of(start)))
+                .doubt(rows.getFirst()).map(doubt -> doubt.other().build()).stream().toList();
     }
 
     @Test

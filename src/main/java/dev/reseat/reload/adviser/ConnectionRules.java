@@ -12,8 +12,11 @@ import dev.reseat.reload.advice.Repair;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
+import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.SharedFiles;
 import java.util.List;
 import java.util.Set;
@@ -59,8 +62,16 @@ public final class ConnectionRules {
                 .map(SharedFiles.Doubt::other)
                 .filter(to -> !to.build().version().isEmpty())
                 .distinct()
+                // A move takes all connections of its plugin, so each must use that file.
+                .filter(to ->
+                        databases.using(to.name()).stream().allMatch(c -> usesFileOf(c, to, now)))
                 .<FollowUp>map(to -> NextConnectionMove.to(to, now))
                 .toList();
+    }
+
+    private static boolean usesFileOf(DatabaseConnection connection, Plugin row, Assessment now) {
+        return connection.next(now.snapshot().catalog()) instanceof NextStart.Row(Plugin next, _)
+                && (next.equals(row) || now.files().rivals(row).contains(next));
     }
 
     /// Reloads the engines whose connections a reload has left down or unanswered. The memory counts too, because a check that

@@ -16,6 +16,7 @@ import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.MountState;
@@ -230,19 +231,7 @@ public final class FileChecks {
         }
         List<String> nodes;
         if (row.type() == PluginType.DATABASE) {
-            Set<String> planned = starts.stream().map(Start::subject).collect(Collectors.toSet());
-            Optional<String> pin = catalog.pin(row.type(), row.name()).map(Catalog.Pin::version);
-            boolean held =
-                    now
-                            .snapshot()
-                            .databases()
-                            .known()
-                            .orElse(Databases.NONE)
-                            .using(row.name())
-                            .stream()
-                            .anyMatch(c ->
-                                    !planned.contains(c.label())
-                                            && c.runs(pin).equals(row.build().version()));
+            boolean held = connectionHolds(row);
             nodes = nodes(starts, _ -> held);
         } else {
             Set<NodeAddress> held =
@@ -265,6 +254,25 @@ public final class FileChecks {
                     "%s may run on %s already. A start can join that process, so its success shows nothing about the file."
                             .formatted(row.fullName(), Plurals.some(nodes)));
         }
+    }
+
+    /// Only the connections of one engine close together. Those of other namespaces aren't read, and are likely to run the present version.
+    private boolean connectionHolds(Plugin row) {
+        Optional<String> pin = catalog.pin(row.type(), row.name()).map(Catalog.Pin::version);
+        long engines =
+                now.snapshot().databases().known().orElse(Databases.NONE).using(row.name()).stream()
+                        .filter(c -> c.runs(pin).equals(row.build().version()))
+                        .map(DatabaseConnection::engine)
+                        .distinct()
+                        .count();
+        if (plan.mounts().isEmpty() || engines == 0) {
+            return engines > 0;
+        }
+        return engines > 1
+                || plan.traits().namespaces()
+                || !now.snapshot().unreadEngines().isEmpty()
+                || plan.connections().stream()
+                        .anyMatch(c -> c.plugin().equals(row.name()) && c.changes());
     }
 
     private static List<String> nodes(List<Start> starts, Predicate<Start> test) {

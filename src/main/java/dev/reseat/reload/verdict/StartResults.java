@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -86,9 +85,8 @@ public final class StartResults {
             Set<PluginBuild> others =
                     others(
                             build,
-                            mount.rival(),
-                            mount.ran().map(PluginBuild::version).orElse(build.version()),
-                            ReloadPlan.startsBefore(mount));
+                            ReloadPlan.startsBefore(mount),
+                            Stream.concat(Stream.ofNullable(mount.rival()), mount.ran().stream()));
             add(
                     new FileStart(
                             mount.path().type(),
@@ -183,7 +181,7 @@ public final class StartResults {
                         PluginType.DATABASE,
                         c.plugin(),
                         build,
-                        others(build, c.rival(), c.before()),
+                        others(build, c.before(), Stream.ofNullable(c.rival())),
                         new MountLocation(plan.origin().namespace(), c.config().engine()),
                         c.config().name(),
                         new FailedReload.At(active.name(), active.asked(), false),
@@ -191,15 +189,16 @@ public final class StartResults {
                         ended));
     }
 
-    /// Plans of 0.8.0 name no rival, but a version that a mount has left was registered too.
+    /// Plans of 0.8.0 name no rival, but the builds that a mount has left were registered too.
+    ///
+    /// @param setTo counts only if no other tells its sha256
     private static Set<PluginBuild> others(
-            PluginBuild started, @Nullable PluginBuild rival, String... left) {
-        Stream<PluginBuild> versions =
-                Stream.of(left)
-                        .filter(version ->
-                                !version.equals(started.version()) && !version.equals(Mount.LATEST))
-                        .map(version -> new PluginBuild(version, ""));
-        return Stream.concat(Stream.ofNullable(rival), versions).collect(Collectors.toSet());
+            PluginBuild started, String setTo, Stream<PluginBuild> known) {
+        Map<String, PluginBuild> others = new HashMap<>();
+        Stream.concat(known, Stream.of(new PluginBuild(setTo, "")))
+                .forEach(build -> others.putIfAbsent(build.version(), build));
+        others.keySet().removeAll(List.of(started.version(), Mount.LATEST));
+        return Set.copyOf(others.values());
     }
 
     /// A start that has joined a running process hasn't read the file.

@@ -37,11 +37,13 @@ public record FileStart(
         return outcome != Outcome.WRONG_SUM;
     }
 
-    /// Returns true if a build, or a higher one, was registered by then.
+    /// Returns true if a build was registered by then. A plan names only the highest other one, which speaks for the older ones too.
     boolean knewOf(PluginBuild rival) {
+        boolean older = Versions.LOWEST_FIRST.compare(rival.version(), build.version()) < 0;
         for (PluginBuild other : others) {
             int order = Versions.LOWEST_FIRST.compare(other.version(), rival.version());
-            if (order > 0 || (order == 0 && (other.sha256().isEmpty() || other.equals(rival)))) {
+            if ((order > 0 && older)
+                    || (order == 0 && (other.sha256().isEmpty() || other.equals(rival)))) {
                 return true;
             }
         }

@@ -27,6 +27,9 @@ public final class SharedFiles {
     /// The starts that still count for each such file, the newest first. The key is the file's highest row.
     private final Map<Plugin, List<FileStart>> starts = new HashMap<>();
 
+    /// What the nodes show now about the mounts of these starts.
+    private final Map<MountLocation, List<ExternalMounts.Row>> listed = new HashMap<>();
+
     /// The reason why a row may not start from its file.
     ///
     /// @param other the row whose build the file is likeliest to hold instead
@@ -47,6 +50,14 @@ public final class SharedFiles {
                     .ifPresent(row ->
                             starts.computeIfAbsent(highest(row), _ -> new ArrayList<>())
                                     .add(start));
+            listed.put(start.mount(), new ArrayList<>());
+        }
+        if (!listed.isEmpty()) {
+            snapshot.external()
+                    .rows()
+                    .forEach(row ->
+                            Optional.ofNullable(listed.get(row.mount()))
+                                    .ifPresent(all -> all.add(row)));
         }
     }
 
@@ -167,40 +178,40 @@ public final class SharedFiles {
                 .findFirst();
     }
 
-    /// Returns true if a mount or connection contradicts its start. Somebody else has started it since, perhaps from another file.
+    /// Returns true if a mount contradicts its start, because somebody else has started it since. So it does if it is gone, because
+    /// nothing could show a later start then.
     private boolean overtaken(FileStart start, NodeAddress node) {
         if (!start.connection().isEmpty()) {
-            boolean failed =
-                    history.open()
-                            .anyMatch(f ->
-                                    f.mount().equals(start.mount())
-                                            && f.connection().equals(start.connection()));
-            Optional<String> pin =
-                    snapshot.catalog()
-                            .known()
-                            .flatMap(c -> c.pin(start.type(), start.plugin()))
-                            .map(Catalog.Pin::version);
-            return !failed
-                    && connections().stream()
-                            .filter(c ->
-                                    start.mount()
-                                                    .equals(
-                                                            new MountLocation(
-                                                                    snapshot.namespace(),
-                                                                    c.engine()))
-                                            && c.name().equals(start.connection()))
-                            .anyMatch(c -> contradicts(start, c.runs(pin)));
+            return connectionOvertaken(start);
         }
-        for (ExternalMounts.Row now : snapshot.external().rows()) {
-            if (now.mount().equals(start.mount())
-                    && now.node().equals(node)
-                    && now.unanswered().isEmpty()) {
+        List<ExternalMounts.Row> rows = listed.getOrDefault(start.mount(), List.of());
+        for (ExternalMounts.Row now : rows) {
+            if (now.node().equals(node) && now.unanswered().isEmpty()) {
                 return now.down().isEmpty()
                         ? contradicts(start, now.running().version())
                         : start.outcome() == FileStart.Outcome.WORKED;
             }
         }
-        return false;
+        return rows.isEmpty() && snapshot.everywhere().known().isPresent();
+    }
+
+    private boolean connectionOvertaken(FileStart start) {
+        if (history.open()
+                .anyMatch(f ->
+                        f.mount().equals(start.mount())
+                                && f.connection().equals(start.connection()))) {
+            return false;
+        }
+        Optional<String> pin =
+                snapshot.catalog()
+                        .known()
+                        .flatMap(c -> c.pin(start.type(), start.plugin()))
+                        .map(Catalog.Pin::version);
+        return connections().stream()
+                .filter(c ->
+                        start.mount().equals(new MountLocation(snapshot.namespace(), c.engine()))
+                                && c.name().equals(start.connection()))
+                .allMatch(c -> contradicts(start, c.runs(pin)));
     }
 
     /// @param works the version with which the mount or connection of a start works now
