@@ -31,6 +31,7 @@ import dev.reseat.reload.advice.NextConnectionMove;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.adviser.ClearingReload;
 import dev.reseat.reload.adviser.MountAdvice;
+import dev.reseat.reload.adviser.MoveAlong;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.execute.EventRecorder;
@@ -294,6 +295,7 @@ class ArchitectureTest {
                         NextSteps.class,
                         Recommendation.class,
                         MountAdvice.class,
+                        MoveAlong.class,
                         ClearingReload.class);
         holds(
                 noClasses()
@@ -312,7 +314,7 @@ class ArchitectureTest {
                                         .and(
                                                 target(
                                                         nameMatching(
-                                                                "after|back|everywhere|heal.*|global|walking|following"))))
+                                                                "after|back|move|to|of|everywhere|heal.*|global|walking|following"))))
                         .because("window and commands show the adviser's steps, and make up none"));
         holds(
                 noClasses()

@@ -10,7 +10,6 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.advice.NextStep;
-import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.plan.PluginChange;
@@ -261,13 +260,7 @@ final class ChangeWorkflow {
                     advice -> !Collections.disjoint(advice.mounts(), planned));
         } else if (!options.accepted.contains(Check.Code.NEIGHBOR_CANNOT_START.name())) {
             session.along(now, plan)
-                    .ifPresent(move ->
-                            new OtherPlan(call, options, rehearse, now)
-                                    .print(
-                                            "MOVE_ALONG",
-                                            "Move all mounts that would go down, in one request",
-                                            move,
-                                            ManualStep.comparisons(session.draft(now, move))));
+                    .ifPresent(move -> new OtherPlan(call, options, rehearse, now).print(move));
         }
         review(plan);
         boolean rehearses = rehearse ? rehearsable(plan) : session.wantsRehearsal(plan);

@@ -225,16 +225,20 @@ record NextCommands(
             next.command().arguments().forEach(one.putArray("arguments")::add);
             ArrayNode before = one.putArray("before");
             for (ManualStep act : next.before()) {
-                before.addObject()
-                        .put("kind", act.kind().name())
-                        .put("text", act.text())
-                        .put("command", command(act).isEmpty() ? null : command(act));
+                describe(before.addObject(), act, command(act));
             }
         }
         printRest(out);
         if (afterRun && call.practice().isPresent()) {
             out.say("This practice cluster ends now. To take these steps, practice in the window.");
         }
+    }
+
+    static void describe(ObjectNode to, ManualStep manual, String command) {
+        to.put("kind", manual.kind().name())
+                .put("text", manual.text())
+                .put("command", command.isEmpty() ? null : command);
+        manual.nodes().forEach(to.putArray("nodes")::add);
     }
 
     private static String lead(Next next, List<Next> all) {
@@ -313,16 +317,7 @@ record NextCommands(
                 command,
                 steps().recommends(offer),
                 offer.before(),
-                needsOverride(offer));
-    }
-
-    /// Returns true if only the user knows that a step has become safe, because no reading shows that clients pause.
-    private boolean needsOverride(NextSteps.Offer offer) {
-        List<ManualStep.Kind> kinds = offer.before().stream().map(ManualStep::kind).toList();
-        return offer.blocked()
-                && kinds.contains(ManualStep.Kind.PAUSE_WRITES)
-                && !kinds.contains(ManualStep.Kind.RESTART_SERVER)
-                && now.snapshot().traits().standbysCanCrash();
+                offer.afterPause());
     }
 
     /// A retry of the run could name other mounts than the engines whose connections open again.
@@ -374,7 +369,7 @@ record NextCommands(
                 .forEach(m -> command.option("--mount", m));
         command.option("--to", step.version());
         List<PlannedNode> nodes = nodes(step);
-        if (afterRun
+        if ((afterRun || (step.kind() == Kind.FINISH_REPAIR && step.allNodes()))
                 && withoutAddressed(nodes).isEmpty()
                 && !Scope.isGlobalForWantOfNodes(step, now)) {
             command.option(
@@ -407,6 +402,7 @@ record NextCommands(
                             : "Remove the cause, then continue with the rest";
             case GO_BACK -> returning(choice);
             case MOVE -> "Move to " + version(choice);
+            case FINISH_REPAIR -> "Reload once more, to end the repair";
         };
     }
 

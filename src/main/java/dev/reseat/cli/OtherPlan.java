@@ -4,6 +4,7 @@ import dev.reseat.cli.Output.Tone;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.adviser.ManualStep;
+import dev.reseat.reload.adviser.MoveAlong;
 import dev.reseat.session.ChoiceBuilder;
 import dev.reseat.session.Scope;
 import dev.reseat.vault.plugins.MountPath;
@@ -17,31 +18,30 @@ import tools.jackson.databind.node.ObjectNode;
 record OtherPlan(Invocation call, ApprovalOptions approval, boolean rehearse, Assessment now) {
 
     /// Prints it as the only next step.
-    ///
-    /// @param kind for scripts
-    void print(String kind, String purpose, ReloadChoice choice, List<ManualStep> before) {
-        ShellCommand command = command(choice);
+    void print(MoveAlong move) {
+        ShellCommand command = command(move.choice());
+        List<ManualStep> before = move.before();
         Output out = call.output();
         for (ManualStep manual : before) {
             out.say("First: " + manual.text());
             manual.command().lines().forEach(line -> out.say("  " + line));
         }
-        out.say(Tone.STRONG, "Next: " + purpose + ":");
+        out.say(
+                Tone.STRONG,
+                (move.recommended() ? "Next" : "You can")
+                        + ": Move all mounts that would go down, in one request:");
         out.say("  " + command.text());
         ObjectNode next =
                 out.document()
                         .putArray("next")
                         .addObject()
-                        .put("kind", kind)
-                        .put("recommended", true)
+                        .put("kind", "MOVE_ALONG")
+                        .put("recommended", move.recommended())
                         .put("command", command.text());
         command.arguments().forEach(next.putArray("arguments")::add);
         ArrayNode listed = next.putArray("before");
-        before.forEach(manual ->
-                listed.addObject()
-                        .put("kind", manual.kind().name())
-                        .put("text", manual.text())
-                        .put("command", manual.command().isEmpty() ? null : manual.command()));
+        before.forEach(
+                manual -> NextCommands.describe(listed.addObject(), manual, manual.command()));
     }
 
     private ShellCommand command(ReloadChoice choice) {

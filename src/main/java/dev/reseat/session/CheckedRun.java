@@ -3,6 +3,7 @@ package dev.reseat.session;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.advice.Ledger;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.RunFailures;
 import dev.reseat.reload.advice.RunSeries;
@@ -16,6 +17,7 @@ import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.reload.verdict.ReloadResults;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.snapshot.Assessment;
+import java.time.Instant;
 import java.util.List;
 
 /// An ended run and the cluster since, for a user who can't ask for another check.
@@ -63,6 +65,7 @@ public record CheckedRun(RunSeries series, List<ReloadEvent> check, Assessment n
                 && (!done(run)
                         || !run.otherMounts().halfStarted().isEmpty()
                         || !ReloadResults.of(run).doubted().isEmpty()
+                        || !Ledger.of(run).revivedSince(Instant.MIN).isEmpty()
                         || !session.series(run).earlier().isEmpty());
     }
 

@@ -4,9 +4,12 @@ import dev.reseat.reload.RunId;
 import dev.reseat.reload.advice.Ledger;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.adviser.PastRuns;
+import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.journal.TouchedItem;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.address.Site;
+import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
@@ -19,11 +22,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Answers the adviser from the journal, for one reading of the cluster. A journal that can't be read tells nothing, because the
 /// reading and each plan report that. Not thread-safe. All methods block.
 final class JournaledPast implements PastRuns {
-    /// Limits the runs that are searched for the builds of a mount.
+    /// Limits the runs that are searched for the builds of a mount, or for a repair.
     private static final int RUNS = 20;
 
     private final Session session;
@@ -73,11 +77,7 @@ final class JournaledPast implements PastRuns {
                         .in(on.where().context());
         try {
             return history.touching(item, on.site(), RUNS).stream()
-                    .flatMap(row ->
-                            read
-                                    .computeIfAbsent(
-                                            row.run(), _ -> history.runs(List.of(row)).toList())
-                                    .stream())
+                    .flatMap(row -> read(row, history))
                     .flatMap(run -> run.ranWell(mount).stream())
                     .distinct()
                     .toList();
@@ -89,6 +89,37 @@ final class JournaledPast implements PastRuns {
     @Override
     public List<String> leftSet(List<Assessed> due) {
         return memory().leftSet(due, now.snapshot());
+    }
+
+    @Override
+    public Map<MountLocation, Set<String>> revived() {
+        Instant since = now.snapshot().begunAt().minus(FailedReload.RECENT);
+        RunHistory history = runs.history().orElse(null);
+        if (history == null || !now.snapshot().traits().hazards().localSpreads()) {
+            return memory().revivedSince(since);
+        }
+        // On these servers such a repair is a good run, and the memory skips those.
+        try {
+            Site site = session.connection().site(now.snapshot());
+            return Ledger.of(
+                            history.recent(RUNS).reversed().stream()
+                                    .filter(row -> row.begunAt().isAfter(since))
+                                    .flatMap(row -> read(row, history))
+                                    .filter(run ->
+                                            run.verdict().isPresent()
+                                                    && run.plan()
+                                                            .origin()
+                                                            .site()
+                                                            .isSameCluster(site))
+                                    .toArray(ReloadRun[]::new))
+                    .revivedSince(since);
+        } catch (JournalException _) {
+            return Map.of();
+        }
+    }
+
+    private Stream<ReloadRun> read(Journal.Summary row, RunHistory history) {
+        return read.computeIfAbsent(row.run(), _ -> history.runs(List.of(row)).toList()).stream();
     }
 
     @Override

@@ -15,6 +15,7 @@ import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.adviser.Adviser;
 import dev.reseat.reload.adviser.ClusterAdvice;
 import dev.reseat.reload.adviser.MountAdvice;
+import dev.reseat.reload.adviser.MoveAlong;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.ProgramFiles;
 import dev.reseat.reload.adviser.StepPlanner;
@@ -419,8 +420,13 @@ public final class Session {
     }
 
     /// Finds the move that also has the mounts which a plan would leave down. Asks nobody.
-    public Optional<ReloadChoice> along(Assessment now, ReloadPlan plan) {
-        return StrandedMounts.along(now, plan, shared.starts().evidence(plan, failures.known()));
+    public Optional<MoveAlong> along(Assessment read, ReloadPlan plan) {
+        if (!plan.says(Check.Code.NEIGHBOR_CANNOT_START)) {
+            return Optional.empty();
+        }
+        Assessment now = read.with(failures.known());
+        return StrandedMounts.along(now, plan, shared.starts().evidence(plan, failures.known()))
+                .flatMap(move -> MoveAlong.of(now, move, draft(now, move)));
     }
 
     /// Returns on which nodes the versions of a plan are known to start or to fail.

@@ -84,7 +84,9 @@ final class StandingFailures {
                             known.doubts(),
                             "Reseat can’t tell whether a reload has failed, because the history can’t be read. "
                                     + e.getMessage(),
-                            known.unreadNote());
+                            known.unreadNote(),
+                            List.of(),
+                            known.writing());
             return;
         }
         List<FailedReload> standing = new ArrayList<>();
@@ -121,7 +123,8 @@ final class StandingFailures {
                         doubts,
                         memory.unreadSince(clock.instant().minus(FailedReload.RECENT)),
                         memory.unreadSince(Instant.MIN),
-                        starts.of(snapshot));
+                        starts.of(snapshot),
+                        memory.writing());
     }
 
     private Change change(FailedReload failure) {

@@ -112,6 +112,10 @@ public final class LivingCluster extends PartialCluster {
     private String pin = "";
     private final SharedProgram shared = new SharedProgram();
     private final Set<String> closed = new HashSet<>();
+    private final Set<String> migrated = new HashSet<>();
+    private final Set<String> uninitialized = new HashSet<>();
+    private final List<String> crashedByMigration = new ArrayList<>();
+    private final Set<String> failing = new HashSet<>();
     private final List<String> exposed = new ArrayList<>();
 
     public LivingCluster(ServerTraits traits, int mounts, FakeClock clock) {
@@ -188,7 +192,7 @@ public final class LivingCluster extends PartialCluster {
                             .filter(n -> !troubles.containsKey(n))
                             .findFirst()
                             .orElseThrow();
-            if (traits.othersRunPlugins()) {
+            if (traits.standbyLearnsTune()) {
                 active = next;
             } else {
                 lead(next);
@@ -372,6 +376,7 @@ public final class LivingCluster extends PartialCluster {
 
     private boolean works(String node, String mount) {
         return !dead.contains(node + mount)
+                && !uninitialized.contains(node + mount)
                 && shared.runs(node, runs(node, mount))
                 && List.of(Program.WORKS, Program.MIGRATES)
                         .contains(program(node, runs(node, mount)));
@@ -419,6 +424,9 @@ public final class LivingCluster extends PartialCluster {
 
     /// Makes a node active, which starts every mount as it is set.
     public synchronized void lead(String node) {
+        // Other standbys pass a write on to the active node.
+        uninitialized.removeIf(
+                _ -> traits.standbys() != ServerTraits.Standbys.ANSWER_FOR_THEMSELVES);
         active = node;
         unsaved.clear();
         startAll(node);
@@ -441,6 +449,9 @@ public final class LivingCluster extends PartialCluster {
                     .forEach(node -> missed.put(node + mount, setTo(node, mount)));
         }
         set.put(mount, version);
+        if (traits.tuneRestartsStandbys() && shared.inUse()) {
+            NODES.stream().filter(node -> !node.equals(active)).forEach(this::startAll);
+        }
     }
 
     public synchronized void endToken() {
@@ -646,11 +657,14 @@ public final class LivingCluster extends PartialCluster {
     /// @return false if the program is missing, or fails
     private boolean start(String node, String mount, boolean reload) {
         PluginBuild build = Example.build(setTo(node, mount));
+        uninitialized.remove(node + mount);
         if (reload && !dead.contains(node + mount)) {
             shared.end(node, runs(node, mount));
         }
         Program program =
-                isRegistered(build) && shared.start(node, build)
+                isRegistered(build)
+                                && shared.start(node, build)
+                                && !failing.contains(node + mount + build.version())
                         ? program(node, build)
                         : Program.MISSING;
         if (program == Program.FAILS_TO_INITIALIZE
@@ -673,7 +687,43 @@ public final class LivingCluster extends PartialCluster {
         } else {
             revive(node, mount, reload);
         }
+        if (program == Program.MIGRATES) {
+            migrate(node, mount);
+        }
         return starts;
+    }
+
+    /// A node that can't write starts the mount all the same, and no reading shows that it is uninitialized.
+    private void migrate(String node, String mount) {
+        if (node.equals(active) && !unsaved.contains(node + mount) && migrated.add(mount)) {
+            NODES.stream()
+                    .filter(n ->
+                            dead.contains(n + mount)
+                                    && !troubles.containsKey(n)
+                                    && traits.standbys()
+                                            == ServerTraits.Standbys.ANSWER_FOR_THEMSELVES)
+                    .forEach(n -> crashedByMigration.add(n + " " + mount));
+        }
+        if (!migrated.contains(mount)
+                && (node.equals(active)
+                        || traits.standbys() == ServerTraits.Standbys.ANSWER_FOR_THEMSELVES)) {
+            uninitialized.add(node + mount);
+        }
+    }
+
+    /// Lists the places at which a mount was down on a standby when its migration wrote, which no pause of the clients prevents.
+    public synchronized List<String> crashedByMigration() {
+        return List.copyOf(crashedByMigration);
+    }
+
+    /// Lets a build fail for one mount at some nodes, whatever it does for the others.
+    public synchronized void fail(PluginBuild build, String mount, String... nodes) {
+        Stream.of(nodes).forEach(node -> failing.add(node + mount + build.version()));
+    }
+
+    /// Removes those causes.
+    public synchronized void failNoMore() {
+        failing.clear();
     }
 
     private void revive(String node, String mount, boolean reload) {
@@ -780,6 +830,8 @@ public final class LivingCluster extends PartialCluster {
         String cause = WRONG_SUM;
         if (!isRegistered(build)) {
             cause = "plugin not found in the catalog";
+        } else if (failing.contains(node + mount + build.version())) {
+            cause = "the disk is full";
         } else if (ownErrors
                 && program(node, build) == Program.FAILS_TO_INITIALIZE
                 && shared.runs(node, build)) {
@@ -798,7 +850,9 @@ public final class LivingCluster extends PartialCluster {
 
     private boolean mustMigrate(String node, String mount) {
         PluginBuild next = Example.build(setTo(node, mount));
-        return program(node, next) == Program.MIGRATES && !runs(active, mount).equals(next);
+        return program(node, next) == Program.MIGRATES
+                && !migrated.contains(mount)
+                && traits.standbysCanCrash();
     }
 
     @Override

@@ -66,6 +66,7 @@ class AdviceLawsTest {
                 List.of(
                         Example.BAO_2_7,
                         Example.BAO_2_7_1,
+                        Example.BAO_2_6,
                         Example.VAULT_1_20,
                         Example.VAULT_1_15,
                         Example.ENTERPRISE)) {
@@ -106,18 +107,62 @@ class AdviceLawsTest {
             if (day.trouble == Trouble.RESTARTED_BY_HAND) {
                 checkAgain();
             }
+            takeSteps();
+            if (!healthy()
+                    && (day.trouble == Trouble.STOPS_WORKING
+                            || day.trouble == Trouble.CONNECTIONS)) {
+                Assessment now = day.session().read();
+                require(
+                        Law.ENDS,
+                        now.down() + now.failed() == 0 || offersWayBack(),
+                        "it ends without the version that works");
+            }
+            if (!healthy()) {
+                day.story.add("from now on, causes are removed");
+                day.mends = true;
+                if (day.askedToMend) {
+                    day.mend();
+                }
+                takeSteps();
+                repairAfterMending();
+                takeSteps();
+            }
+            require(
+                    Law.ENDS,
+                    healthy(),
+                    "a dead end: %s down, %s away"
+                            .formatted(day.cluster.broken(), day.cluster.away()));
+        }
+
+        private void takeSteps() throws Exception {
             int step = 0;
             while (step < STEPS && takeStep()) {
                 step++;
             }
             require(Law.ENDS, step < STEPS, "the advice goes on");
             require(Law.ENDS, !day.cluster.hasCrashedNode(), "a node crashes at each start");
-            if (day.trouble == Trouble.STOPS_WORKING || day.trouble == Trouble.CONNECTIONS) {
-                Assessment now = day.session().read();
-                require(
-                        Law.ENDS,
-                        now.down() + now.failed() == 0 || offersWayBack(),
-                        "it ends without the version that works");
+        }
+
+        private boolean healthy() {
+            return day.cluster.broken().isEmpty()
+                    && new Health(day.session().read()).nodesDown().isEmpty();
+        }
+
+        /// No reading shows that a cause is gone. So after two bad attempts, the act by hand includes the repair that is offered with it.
+        private void repairAfterMending() throws Exception {
+            List<PrintedCommand> status = status();
+            if (!healthy() && day.mended && status.stream().anyMatch(PrintedCommand::checks)) {
+                Optional<PrintedCommand> repair =
+                        status.stream()
+                                .filter(c -> List.of("HEAL", "RETRY").contains(c.kind()))
+                                .filter(c ->
+                                        c.before().stream()
+                                                .anyMatch(m ->
+                                                        m.kind() == ManualStep.Kind.REMOVE_CAUSE))
+                                .findFirst();
+                if (repair.isPresent()) {
+                    run(repair.get(), false);
+                }
             }
         }
 
@@ -132,6 +177,11 @@ class AdviceLawsTest {
 
         /// Returns false once nothing is left that this administrator does.
         private boolean takeStep() throws Exception {
+            // An act by hand can include a reload.
+            if (!shown.plan().id().equals(day.runs.getLast().plan().id())) {
+                shown = day.runs.getLast();
+                window = day.session();
+            }
             Assessment now = window.read();
             NextSteps steps = window.nextSteps(window.series(shown), now);
             PageButtons page = PageButtons.of(shown, now, steps);
@@ -220,6 +270,10 @@ class AdviceLawsTest {
                     Law.NO_SPREAD,
                     day.paused || day.cluster.exposedToWrites().equals(exposed),
                     "a write would crash " + day.cluster.exposedToWrites());
+            require(
+                    Law.NO_SPREAD,
+                    day.cluster.crashedByMigration().isEmpty(),
+                    "a migration crashes " + day.cluster.crashedByMigration());
             window = day.session();
             require(
                     Law.SENDABLE,
@@ -228,20 +282,27 @@ class AdviceLawsTest {
                             .isEmpty(),
                     "it is refused");
             List<String> again = day.cluster.failedReloads().stream().skip(failed.size()).toList();
+            // A node that crashes takes its mounts along, which the other nodes go on serving.
+            List<String> harmed = day.cluster.broken().stream().filter(working::contains).toList();
             if (kind.equals("GO_BACK")) {
                 checkWayBack(plan, again);
+                boolean known =
+                        failed.stream()
+                                .anyMatch(build -> build.endsWith(" " + plan.choice().version()));
+                require(
+                        Law.NO_SPREAD,
+                        harmed.isEmpty() || !known,
+                        "a version that has failed harms " + harmed);
                 return true;
             }
             require(
                     Law.ENDS,
                     again.stream().allMatch(build -> Collections.frequency(failed, build) < 2),
                     "a build fails a third time");
-            if (!failed.isEmpty() && !day.mends) {
-                // A node that crashes takes its mounts along, which the other nodes go on serving.
-                List<String> harmed =
-                        day.cluster.broken().stream().filter(working::contains).toList();
-                require(Law.NO_SPREAD, harmed.isEmpty(), "it harms " + harmed);
-            }
+            require(
+                    Law.NO_SPREAD,
+                    harmed.isEmpty() || failed.isEmpty() || day.mends,
+                    "it harms " + harmed);
             return true;
         }
 
@@ -356,7 +417,9 @@ class AdviceLawsTest {
                     require(
                             Law.HAS_STEP,
                             kinds.contains(onPage)
-                                    || page.text().contains("The cause is still there")
+                                    || (shown.checkedAgain().isPresent()
+                                            && steps.offers().stream()
+                                                    .anyMatch(NextSteps.Offer::blocked))
                                     || (kinds.isEmpty() && !page.checks() && page.step().isEmpty()),
                             "status has %s, the page %s".formatted(kinds, onPage));
                 }
@@ -392,12 +455,8 @@ class AdviceLawsTest {
                                     && Stream.concat(failed.stream(), broken.stream())
                                             .noneMatch(place -> place.startsWith(node));
                     boolean blamed =
-                            manual.text()
-                                            .matches(
-                                                    "(Fix this cause on|Look for the cause in) [^.]*"
-                                                            + node
-                                                            + ".*")
-                                    || manual.text().startsWith(node + " doesn’t answer");
+                            manual.kind() == ManualStep.Kind.REMOVE_CAUSE
+                                    && manual.nodes().contains(node);
                     require(
                             Law.BLAME,
                             !(innocent && blamed),
@@ -420,6 +479,7 @@ class AdviceLawsTest {
 
     private static void assertHolds(Law law) {
         List<String> broken = BROKEN.getOrDefault(law, List.of());
+
         assertEquals(
                 "",
                 broken.stream().limit(3).collect(Collectors.joining("\n")),
@@ -443,7 +503,7 @@ class AdviceLawsTest {
     }
 
     @Test
-    void noStepSpreadsAFailedBuildOrGoesBackToOneThatWasDown() {
+    void noStepTakesDownWhatWorksOrSpreadsAFailureByAnythingThatIsKnown() {
         assertHolds(Law.NO_SPREAD);
     }
 

@@ -34,11 +34,17 @@ record PrintedCommand(
                         .valueStream()
                         .map(manual ->
                                 new ManualStep(
-                                        ManualStep.Kind.valueOf(manual.path("kind").asString()),
-                                        manual.path("text").asString(),
-                                        List.of(),
-                                        Optional.empty(),
-                                        ""))
+                                                ManualStep.Kind.valueOf(
+                                                        manual.path("kind").asString()),
+                                                manual.path("text").asString(),
+                                                List.of(),
+                                                Optional.empty(),
+                                                "")
+                                        .on(
+                                                manual.path("nodes")
+                                                        .valueStream()
+                                                        .map(JsonNode::asString)
+                                                        .toList()))
                         .toList());
     }
 

@@ -12,6 +12,7 @@ import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.ReloadTarget.Connections;
 import dev.reseat.reload.SecretValues;
@@ -21,11 +22,13 @@ import dev.reseat.reload.execute.RunExecution;
 import dev.reseat.reload.execute.Runner;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.traits.ServerTraits;
 import dev.reseat.vault.traits.ServerTraits.Standbys;
 import java.time.Duration;
@@ -62,7 +65,13 @@ final class SeededDay {
         /// An earlier move has left a mount down, and the move of the others is killed.
         KILLED_AFTER_ANOTHER_MOVE,
         /// Database connections are moved, and no mounts.
-        CONNECTIONS
+        CONNECTIONS,
+        /// The new version has run, failed for one mount, and was given up. Later another mount fails on a standby.
+        SECOND_INCIDENT,
+        /// A new image has the new version under the old file name, and that migrates the data of each mount.
+        MIGRATING_IMAGE,
+        /// The nodes have restarted without the file of a version that has yet to migrate. Now the file is there.
+        MIGRATION_AFTER_OUTAGE
     }
 
     final FakeClock clock = new FakeClock();
@@ -71,7 +80,7 @@ final class SeededDay {
     final Trouble trouble;
 
     /// True if the administrator removes a cause when asked to.
-    final boolean mends;
+    boolean mends;
 
     final List<ReloadRun> runs = new ArrayList<>();
     final List<String> story = new ArrayList<>();
@@ -80,7 +89,11 @@ final class SeededDay {
     /// True once the administrator has paused the clients that write.
     boolean paused;
 
-    private boolean mended;
+    boolean askedToMend;
+
+    /// True once a cause is removed.
+    boolean mended;
+
     private final String standby;
     private final Program program;
     private final String[] failing;
@@ -105,7 +118,16 @@ final class SeededDay {
                         .listingEachNode()
                         .datingNodes()
                         .reporting();
-        if (!List.of(Trouble.USER_STOPS, Trouble.LEADER_DIES, Trouble.STOPS_WORKING)
+        if (trouble == Trouble.SECOND_INCIDENT) {
+            cluster.tellingCauses();
+        }
+        if (!List.of(
+                        Trouble.USER_STOPS,
+                        Trouble.LEADER_DIES,
+                        Trouble.STOPS_WORKING,
+                        Trouble.SECOND_INCIDENT,
+                        Trouble.MIGRATING_IMAGE,
+                        Trouble.MIGRATION_AFTER_OUTAGE)
                 .contains(trouble)) {
             cluster.with(program, failing);
         }
@@ -127,7 +149,13 @@ final class SeededDay {
 
     private int mounts() {
         return switch (trouble) {
-            case USER_STOPS, RESTARTED_BY_HAND, LEADER_DIES, KILLED_AFTER_ANOTHER_MOVE -> 3;
+            case USER_STOPS,
+                    RESTARTED_BY_HAND,
+                    LEADER_DIES,
+                    KILLED_AFTER_ANOTHER_MOVE,
+                    MIGRATING_IMAGE ->
+                    3;
+            case SECOND_INCIDENT -> 2;
             // Neighbors whose file is missing would have to move along.
             case STOPS_WORKING -> program == Program.MISSING ? 1 : 3;
             default -> 1 + random.nextInt(3);
@@ -169,6 +197,33 @@ final class SeededDay {
                 send(plan(mounts.subList(0, 1), Plans.NEW.version()));
                 mounts = mounts.subList(1, mounts.size());
                 cluster.lose(cluster.requests().size() + 2);
+            }
+            case SECOND_INCIDENT -> {
+                send(plan(mounts, Plans.NEW.version()));
+                cluster.fail(Plans.NEW, "docs-0/", NODES.toArray(String[]::new));
+                send(plan(mounts.subList(0, 1), null));
+                cluster.fail(Plans.NEW, "docs-1/", NODES.toArray(String[]::new));
+                send(plan(mounts, Plans.OLD.version()));
+                cluster.fail(
+                        Plans.OLD,
+                        "docs-1/",
+                        traits.othersRunPlugins() ? standby : NODES.getFirst());
+                send(plan(mounts.subList(1, 2), null));
+                return;
+            }
+            case MIGRATING_IMAGE -> {
+                send(plan(mounts, null));
+                cluster.with(Program.MIGRATES, NODES.toArray(String[]::new)).putFile(Plans.NEW);
+                NODES.forEach(cluster::bringBack);
+                return;
+            }
+            case MIGRATION_AFTER_OUTAGE -> {
+                send(plan(mounts, null));
+                mounts.forEach(mount -> cluster.tune(mount.value(), Plans.NEW.version()));
+                cluster.with(Program.MISSING, NODES.toArray(String[]::new));
+                NODES.forEach(cluster::bringBack);
+                cluster.with(Program.MIGRATES, NODES.toArray(String[]::new));
+                return;
             }
             case CONNECTIONS -> {
                 cluster.addConnections("ledger", "payroll");
@@ -265,7 +320,7 @@ final class SeededDay {
     /// Does what is asked outside Reseat.
     ///
     /// @return false if that has changed nothing
-    boolean byHand(List<ManualStep> steps) {
+    boolean byHand(List<ManualStep> steps) throws Exception {
         boolean changed = false;
         for (ManualStep step : steps) {
             story.add("by hand: " + step.text());
@@ -275,19 +330,44 @@ final class SeededDay {
         return changed;
     }
 
-    private boolean byHand(ManualStep step) {
+    /// A migration is no fault, so it stays.
+    void mend() {
+        if (trouble != Trouble.MIGRATING_IMAGE && trouble != Trouble.MIGRATION_AFTER_OUTAGE) {
+            cluster.with(Program.WORKS, NODES.toArray(String[]::new));
+        }
+        cluster.registerAll();
+        cluster.failNoMore();
+        mended = true;
+    }
+
+    private boolean byHand(ManualStep step) throws Exception {
         switch (step.kind()) {
             case SIGN_IN -> cluster.renewToken();
             case RESTART_SERVER -> {
-                List<String> named = NODES.stream().filter(step.text()::contains).toList();
+                List<String> named = step.nodes();
                 named.forEach(cluster::bringBack);
-                if (named.stream().anyMatch(cluster.away()::contains)
-                        && step.text().contains("pause the clients")) {
+                if (named.stream().anyMatch(cluster.away()::contains)) {
                     cluster.clientsWrite(false);
                     named.forEach(cluster::bringBack);
                     cluster.clientsWrite(true);
                 }
                 return !named.isEmpty();
+            }
+            case RELOAD_ALL_NODES -> {
+                ClusterSnapshot now = session().read().snapshot();
+                List<NodeAddress> nodes = Scope.NODE_BY_NODE.nodes(List.of(), now);
+                send(
+                        session()
+                                .plan(
+                                        new ReloadChoice(
+                                                new ReloadTarget.OfMounts(
+                                                        now.mounts().stream()
+                                                                .map(Mount::path)
+                                                                .toList()),
+                                                ReloadScope.LOCAL,
+                                                Pace.CAREFUL,
+                                                nodes,
+                                                null)));
             }
             case PAUSE_WRITES -> {
                 boolean news = !paused;
@@ -298,10 +378,10 @@ final class SeededDay {
                 return cluster.elect();
             }
             case REMOVE_CAUSE, REMOVE_OBSTACLE -> {
+                askedToMend = true;
                 boolean news = mends && !mended;
                 if (mends) {
-                    cluster.with(Program.WORKS, NODES.toArray(String[]::new)).registerAll();
-                    mended = true;
+                    mend();
                 }
                 return news;
             }

@@ -138,11 +138,12 @@ class UnfinishedWalkTest {
         assertEquals(
                 List.of(
                         new ManualStep(
-                                ManualStep.Kind.RESTART_SERVER,
-                                "bao-1 lacks a change. If that stays so, restart and unseal it first, while all other nodes run.",
-                                List.of(),
-                                Optional.empty(),
-                                "")),
+                                        ManualStep.Kind.RESTART_SERVER,
+                                        "bao-1 lacks a change. If that stays so, restart and unseal it first, while all other nodes run.",
+                                        List.of(),
+                                        Optional.empty(),
+                                        "")
+                                .on(List.of("bao-1"))),
                 beforeTheNextStep(run));
 
         setOnStandby(NEW);

@@ -8,12 +8,14 @@ import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.WritingBuild;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// The memory of one cluster: adds up its runs, oldest first, to what no later success has made up for. Knows nothing of how the
 /// cluster is now. Not thread-safe while runs are added.
@@ -31,6 +33,7 @@ public final class Ledger {
     private final Map<MountLocation, List<FailedReload>> past = new HashMap<>();
 
     private final LeftSet leftSet = new LeftSet();
+    private final Migrations migrations = new Migrations();
     private final List<ReloadRun> runs = new ArrayList<>();
     private final List<Outline> unreadable = new ArrayList<>();
 
@@ -61,6 +64,7 @@ public final class Ledger {
         results.failed().forEach(f -> at(open, f.mount()).add(f));
         results.rejected().forEach(f -> at(past, f.mount()).add(f));
         leftSet.add(run);
+        migrations.add(run, results);
         runs.add(run);
     }
 
@@ -96,7 +100,8 @@ public final class Ledger {
     }
 
     private boolean waitsFor(MountLocation mount, String version) {
-        return !open.getOrDefault(mount, List.of()).isEmpty()
+        return migrations.waitsFor(mount, version)
+                || !open.getOrDefault(mount, List.of()).isEmpty()
                 || past.getOrDefault(mount, List.of()).stream()
                         .anyMatch(f -> version.isEmpty() || f.tried().version().equals(version));
     }
@@ -128,6 +133,17 @@ public final class Ledger {
     /// Returns a sentence for each run that has left some of these mounts due.
     public List<String> leftSet(List<Assessed> due, ClusterSnapshot now) {
         return leftSet.sentences(due, now);
+    }
+
+    public List<WritingBuild> writing() {
+        return migrations.writing();
+    }
+
+    /// Finds the mounts that a repair has brought back on the active node since a time, if their standbys may have restarted before.
+    ///
+    /// @return for each the nodes on which a reload has followed
+    public Map<MountLocation, Set<String>> revivedSince(Instant since) {
+        return migrations.revivedSince(since);
     }
 
     /// Returns the runs that were read: those with trouble, and some good ones.

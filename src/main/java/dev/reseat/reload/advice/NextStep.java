@@ -49,7 +49,9 @@ public record NextStep(
         /// Reloads what responds, but doesn't run what it is set to.
         DUE,
         /// Sets the version that the file of the present one may hold, and reloads.
-        MOVE
+        MOVE,
+        /// Reloads all nodes after a repair for which standbys were restarted, because a restart hides a failed start.
+        FINISH_REPAIR
     }
 
     public NextStep {

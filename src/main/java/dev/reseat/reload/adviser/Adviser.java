@@ -36,7 +36,8 @@ public final class Adviser {
                     new Rule(MoveRules::back, Outlook::needsWayBack),
                     new Rule(StateRules::otherVersion, Outlook::needsWayBack),
                     new Rule(ConnectionRules::halfDone, Outlook::connecting),
-                    new Rule(StateRules::due, Outlook::clear));
+                    new Rule(StateRules::due, Outlook::clear),
+                    new Rule(RepairRules::finish, Outlook::clear));
 
     private record Proposal(FollowUp step, Predicate<Outlook> condition) {}
 
@@ -132,7 +133,8 @@ public final class Adviser {
 
     /// Orders steps as the user sees them below the recommended one: repairs, ways back and the rest, then those for connections.
     private static List<FollowUp> listed(List<Proposal> proposals, Situation s) {
-        List<Kind> ofMounts = List.of(Kind.MOVE, Kind.GO_BACK, Kind.CONTINUE, Kind.DUE);
+        List<Kind> ofMounts =
+                List.of(Kind.MOVE, Kind.GO_BACK, Kind.CONTINUE, Kind.DUE, Kind.FINISH_REPAIR);
         List<Kind> ofConnections = List.of(Kind.CONTINUE, Kind.GO_BACK);
         return proposals.stream()
                 .map(Proposal::step)

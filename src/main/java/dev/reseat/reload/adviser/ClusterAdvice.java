@@ -55,7 +55,10 @@ public final class ClusterAdvice {
                 text += " " + Outage.wayOut(List.of());
             }
             NextSteps start =
-                    NextSteps.byHand(List.of(new ManualStep(ManualStep.Kind.RESTART_SERVER, text)));
+                    NextSteps.byHand(
+                            List.of(
+                                    new ManualStep(ManualStep.Kind.RESTART_SERVER, text)
+                                            .on(stopped)));
             all.add(new MountAdvice(List.of(), Optional.empty(), List.of(), start, stopped));
         }
         return all;
@@ -105,6 +108,23 @@ public final class ClusterAdvice {
             } else {
                 Optional.of(adviseOn(group)).filter(MountAdvice::leadsOn).ifPresent(found::add);
             }
+        }
+        Set<MountPath> finishing =
+                Situation.mountsOf(
+                        found.stream()
+                                .flatMap(advice ->
+                                        advice.steps().of(NextStep.Kind.FINISH_REPAIR).stream())
+                                .map(NextSteps.Offer::step)
+                                .toList());
+        List<Assessed> repaired =
+                RepairRules.unfinished(now, past, asked).values().stream()
+                        .flatMap(List::stream)
+                        .distinct()
+                        .filter(path -> !finishing.contains(path))
+                        .flatMap(path -> now.mount(path).stream())
+                        .toList();
+        if (!repaired.isEmpty()) {
+            found.add(advise(repaired, Optional.empty()));
         }
         if (skipped > 0) {
             String note =

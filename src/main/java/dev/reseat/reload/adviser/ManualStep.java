@@ -14,13 +14,15 @@ import java.util.Optional;
 /// @param program the registered build to copy, if it is a single one with a sha256
 /// @param command a shell command that helps; may be empty
 /// @param elsewhere the mounts of one other namespace that need a reload
+/// @param nodes those to restart, or on which a cause is to be removed; empty if it names none
 public record ManualStep(
         Kind kind,
         String text,
         List<String> lacking,
         Optional<PluginBuild> program,
         String command,
-        List<MountLocation> elsewhere) {
+        List<MountLocation> elsewhere,
+        List<String> nodes) {
     public enum Kind {
         REMOVE_CAUSE,
         /// Makes sure that a step does no harm.
@@ -32,6 +34,8 @@ public record ManualStep(
         /// Gets a new token, because the server refuses the old one.
         SIGN_IN,
         RESTART_SERVER,
+        /// Follows a restart of standbys that no step of Reseat follows.
+        RELOAD_ALL_NODES,
         /// Keeps clients from writing to mounts that are down on a standby.
         PAUSE_WRITES,
         /// Reloads mounts of another namespace, which no plan of this one can name.
@@ -45,6 +49,7 @@ public record ManualStep(
     public ManualStep {
         lacking = List.copyOf(lacking);
         elsewhere = List.copyOf(elsewhere);
+        nodes = List.copyOf(nodes);
     }
 
     public ManualStep(
@@ -53,7 +58,7 @@ public record ManualStep(
             List<String> lacking,
             Optional<PluginBuild> program,
             String command) {
-        this(kind, text, lacking, program, command, List.of());
+        this(kind, text, lacking, program, command, List.of(), List.of());
     }
 
     ManualStep(Kind kind, String text, String command) {
@@ -62,6 +67,11 @@ public record ManualStep(
 
     ManualStep(Kind kind, String text) {
         this(kind, text, "");
+    }
+
+    /// Returns a copy that names nodes.
+    public ManualStep on(List<String> names) {
+        return new ManualStep(kind, text, lacking, program, command, elsewhere, names);
     }
 
     /// Lists the comparisons of sums that a plan asks for.

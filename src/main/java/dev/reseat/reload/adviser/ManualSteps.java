@@ -47,7 +47,10 @@ record ManualSteps(Situation s) {
                         .flatMap(a -> a.missedBy().stream())
                         .distinct()
                         .toList();
-        if (!standbys.isEmpty()) {
+        // A restart would take a failed build to the standbys.
+        if (!standbys.isEmpty()
+                && s.now().mounts().stream()
+                        .noneMatch(a -> a.failed() && !a.missedBy().isEmpty())) {
             all.addAll(restartStandbys(standbys));
         }
         Map<String, List<String>> unregistered = new LinkedHashMap<>();
@@ -121,17 +124,10 @@ record ManualSteps(Situation s) {
                 standbys.size() == 1
                         ? "Restart and unseal %s."
                         : "Restart %s one at a time, each unsealed and caught up before the next.";
-        // A standby can't migrate, and hides that. From 2.7.2, the repair that follows reloads it
-        // anyway.
-        String migration =
-                s.traits().standbysCanCrash()
-                        ? ""
-                        : " If the plugin migrates its data as it starts, reload it node by node once all else is done.";
         return restart(
                 standbys,
                 restart.formatted(NodeReports.joined(standbys))
-                        + " If a mount stays down there, the server log names the cause."
-                        + migration);
+                        + " If a mount stays down there, the server log names the cause.");
     }
 
     /// A restart could cost the quorum while another node is away, and it starts each mount from its file.
@@ -151,24 +147,42 @@ record ManualSteps(Situation s) {
                                 FileChecks.comparison(s.now().snapshot(), row)));
             }
         }
-        steps.add(new ManualStep(Kind.RESTART_SERVER, text));
+        steps.add(new ManualStep(Kind.RESTART_SERVER, text).on(standbys));
+        if (s.traits().hazards().standbyReloadsActive() && !repairsActiveNode()) {
+            steps.add(
+                    new ManualStep(
+                            Kind.RELOAD_ALL_NODES,
+                            "Then reload these mounts on each node, because a restart hides a failed start."));
+        }
         return steps;
+    }
+
+    /// Only such a repair leaves a run in the history, by which the adviser can recommend its last reload later.
+    private boolean repairsActiveNode() {
+        Optional<Node> active = s.now().snapshot().active();
+        Set<MountLocation> revived = s.past().revived().keySet();
+        return s.mounts().stream()
+                .anyMatch(a ->
+                        active.filter(a::downAt).isPresent() || revived.contains(a.location()));
     }
 
     static ManualStep start(List<String> nodes) {
         return new ManualStep(
-                Kind.RESTART_SERVER, "Start and unseal %s.".formatted(Plurals.some(nodes)));
+                        Kind.RESTART_SERVER, "Start and unseal %s.".formatted(Plurals.some(nodes)))
+                .on(nodes);
     }
 
     /// Names the remedy for mounts that can't save, if no other node can take over.
     ManualStep restart(List<MountPath> mounts) {
         FailoverCandidates others = new FailoverCandidates(s.now().snapshot());
         return new ManualStep(
-                others.alone() ? Kind.RESTART_SERVER : Kind.REMOVE_OBSTACLE,
-                "No other node can take over. For %s to save again, %s."
-                        .formatted(
-                                Plurals.some(mounts.stream().map(MountPath::value).toList()),
-                                others.cure()));
+                        others.alone() ? Kind.RESTART_SERVER : Kind.REMOVE_OBSTACLE,
+                        "No other node can take over. For %s to save again, %s."
+                                .formatted(
+                                        Plurals.some(
+                                                mounts.stream().map(MountPath::value).toList()),
+                                        others.cure()))
+                .on(s.now().snapshot().active().map(Node::name).stream().toList());
     }
 
     /// Names what helps while reports are missing.
@@ -201,7 +215,8 @@ record ManualSteps(Situation s) {
                         .formatted(
                                 mounts.getFirst().namespace().label(),
                                 Plurals.some(mounts.stream().map(m -> m.path().value()).toList()));
-        return new ManualStep(Kind.RELOAD_ELSEWHERE, text, List.of(), Optional.empty(), "", mounts);
+        return new ManualStep(
+                Kind.RELOAD_ELSEWHERE, text, List.of(), Optional.empty(), "", mounts, List.of());
     }
 
     /// Names why no step can be planned, such as a token that has ended.

@@ -24,7 +24,9 @@ public record NextSteps(
     ///
     /// @param before what the user does outside Reseat first, in this order
     /// @param blocked true if a reading shows that these aren't done yet, because a node is stopped or lacks the program
-    public record Offer(FollowUp step, List<ManualStep> before, boolean blocked) {
+    /// @param afterPause true if its plan needs an override once the clients pause, because no reading shows that
+    public record Offer(
+            FollowUp step, List<ManualStep> before, boolean blocked, boolean afterPause) {
         public Offer {
             before = List.copyOf(before);
         }

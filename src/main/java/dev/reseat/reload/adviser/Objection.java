@@ -212,6 +212,21 @@ sealed interface Objection {
         }
     }
 
+    /// It takes mounts to a version outside any series, although they may still serve.
+    record NoLastResort(List<String> mounts) implements Objection {
+        @Override
+        public Holds holds() {
+            return Holds.NOTHING;
+        }
+
+        @Override
+        public List<ManualStep> cure() {
+            return removeCause(
+                    "Make sure that this version works, because %s may still serve on the active node."
+                            .formatted(Plurals.some(mounts)));
+        }
+    }
+
     /// It brings a mount back on the active node, and leaves out standbys on which that is down too.
     record LeavesStandbysDown(List<String> standbys) implements Objection {
         @Override
@@ -252,7 +267,7 @@ sealed interface Objection {
             String text =
                     "%s has stayed active after a step-down. Restart its server instead."
                             .formatted(node);
-            return List.of(new ManualStep(ManualStep.Kind.RESTART_SERVER, text));
+            return List.of(new ManualStep(ManualStep.Kind.RESTART_SERVER, text).on(List.of(node)));
         }
     }
 

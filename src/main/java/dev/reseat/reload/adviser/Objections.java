@@ -15,7 +15,6 @@ import dev.reseat.reload.plan.DownOnStandbys;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.RefusedScope;
-import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
@@ -67,7 +66,11 @@ final class Objections {
             return TriedStep.withheld(step, against.getFirst());
         }
         return new TriedStep(
-                step, against, new Preparations(s, planner).of(step, plan), plan.fails());
+                step,
+                against,
+                new Preparations(s, planner).of(step, plan),
+                plan.checks().stream().anyMatch(Objections::cannotStart),
+                plan.says(Check.Code.DOWN_ON_STANDBYS));
     }
 
     /// Objects to all other steps if the user should give the version up. That needs a way back without an objection.
@@ -95,7 +98,7 @@ final class Objections {
                 Stream.of(
                                 nodesComeFirst(step),
                                 fileReplaced(plan),
-                                failedVersion(step, plan),
+                                outsideSeries(step, plan),
                                 leavesStandbysDown(plan),
                                 harmsNeighbors(plan),
                                 endangersDoubted(step, plan),
@@ -144,9 +147,8 @@ final class Objections {
             return Optional.empty();
         }
         // Without the step-down, other mounts that a reload brings back couldn't save either.
-        // But it may be waiting for a move.
         Objection.Holds holds =
-                step.kind() == Kind.STEP_DOWN && StateRules.toReplacement(s).isEmpty()
+                step.kind() == Kind.STEP_DOWN
                         ? Objection.Holds.EVERYTHING
                         : Objection.Holds.THE_MOVE;
         return Optional.of(new Objection.PlanStops(holds, cure(step, plan, stops, reasons)));
@@ -184,10 +186,14 @@ final class Objections {
                 || (check.denied() && s.watched().isPresent())
                 || check.code() == Check.Code.SUCCESSOR_CANNOT_START
                 || check.code() == Check.Code.NEIGHBOR_CANNOT_START
-                || (check.fails()
-                        && !step.repairs()
-                        && check.code() != Check.Code.DOWN_ON_STANDBYS
-                        && check.code() != Check.Code.FILE_REPLACED);
+                || (cannotStart(check) && !step.repairs());
+    }
+
+    /// Returns true if a check knows that a program doesn't start. The other overrides are about what only the user can know.
+    static boolean cannotStart(Check check) {
+        return check.fails()
+                && check.code() != Check.Code.DOWN_ON_STANDBYS
+                && check.code() != Check.Code.FILE_REPLACED;
     }
 
     /// Says why a plan can't be sent. For a plan without mounts, the first one that was left out gives the reason.
@@ -234,20 +240,28 @@ final class Objections {
                         .map(row -> new NextStart.Row(row, false)));
     }
 
-    /// A file that was missing or wrong says nothing about its version.
-    private Optional<Objection> failedVersion(FollowUp step, ReloadPlan plan) {
-        if (step.kind() != Kind.MOVE) {
+    /// A version from outside the series is a last resort.
+    private Optional<Objection> outsideSeries(FollowUp step, ReloadPlan plan) {
+        if (step.kind() != Kind.MOVE
+                && !(step.kind() == Kind.GO_BACK && StateRules.otherVersion(s).contains(step))) {
             return Optional.empty();
         }
-        return s.now()
-                .failures()
-                .ever()
-                .filter(f ->
-                        Repair.starts(plan, f)
-                                && !PluginErrorGuide.needsRegisteredFile(f.words())
-                                && s.now().stillHas(f))
-                .findFirst()
-                .map(f -> new Objection.FailedVersion(f, s.here()));
+        Optional<FailedReload> failed =
+                StateRules.failedVersions(s.now()).filter(f -> Repair.starts(plan, f)).findFirst();
+        if (failed.isPresent()) {
+            return Optional.of(new Objection.FailedVersion(failed.get(), s.here()));
+        }
+        List<String> working =
+                plan.mounts().stream()
+                        .flatMap(m -> s.now().mount(m.path()).stream())
+                        .filter(a ->
+                                step.kind() == Kind.GO_BACK
+                                        && !StateRules.needsAnotherVersion(a, s.now()))
+                        .map(a -> a.mount().path().value())
+                        .toList();
+        return working.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Objection.NoLastResort(working));
     }
 
     /// A plan that reaches these standbys later is the only way, and gets a manual step instead.

@@ -111,8 +111,9 @@ record Outage(List<String> stopped, boolean leaderless, boolean blamed, List<Str
                         "Look for a panic in the server log of %s: a standby crashes at a write to a mount that is down there. Fix what keeps the plugin from starting."
                                 .formatted(nodes)),
                 new ManualStep(
-                        ManualStep.Kind.RESTART_SERVER,
-                        "Start and unseal %s. %s".formatted(nodes, wayOut(mounts))));
+                                ManualStep.Kind.RESTART_SERVER,
+                                "Start and unseal %s. %s".formatted(nodes, wayOut(mounts)))
+                        .on(stopped));
     }
 
     /// Returns the notes beside a way back that is recommended before the nodes return.

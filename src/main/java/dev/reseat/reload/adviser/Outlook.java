@@ -18,10 +18,11 @@ import java.util.Optional;
 /// Answers when the steps of a rule are the ones to recommend, once all steps have been tried out.
 record Outlook(Situation s, List<TriedStep> tried) {
 
-    /// Returns true if nothing speaks against a step, and nothing has to come before all steps.
+    /// Returns true if nothing speaks against a step, and nothing has to come before all steps. A step-down or a restart would start
+    /// the version that a move replaces, so they wait for that.
     boolean allows(FollowUp step) {
         return !refused()
-                && !waits()
+                && (!waits() || step.kind() == Kind.MOVE)
                 && tried.stream().anyMatch(t -> t.step().equals(step) && t.unopposed());
     }
 

@@ -2,11 +2,14 @@ package dev.reseat.reload.adviser;
 
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Answers the adviser's questions about the history.
 public interface PastRuns {
@@ -23,6 +26,11 @@ public interface PastRuns {
     /// Returns a sentence for each bad run that has left some of these mounts due.
     default List<String> leftSet(List<Assessed> due) {
         return List.of();
+    }
+
+    /// Finds the recent repairs whose standbys may have restarted before, each with the nodes on which a reload has followed.
+    default Map<MountLocation, Set<String>> revived() {
+        return Map.of();
     }
 
     /// Finds the series that ends with a run.

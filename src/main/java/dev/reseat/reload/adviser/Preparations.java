@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 /// Chooses the manual steps that come before a step which can be sent.
 record Preparations(Situation s, StepPlanner planner) {
 
-    /// @param note says why a manual step isn't needed any more
+    /// @param note says why the step is needed, or why a manual step isn't any more
     record Needed(List<ManualStep> steps, Optional<String> note) {
         static final Needed NOTHING = of(List.of());
 
@@ -37,10 +37,7 @@ record Preparations(Situation s, StepPlanner planner) {
         // Its plan stops until the nodes can start the build, so that has to be said in any case.
         if (all.isEmpty()) {
             plan.checks().stream()
-                    .filter(c ->
-                            c.fails()
-                                    && c.code() != Check.Code.DOWN_ON_STANDBYS
-                                    && c.code() != Check.Code.FILE_REPLACED)
+                    .filter(Objections::cannotStart)
                     .forEach(c ->
                             all.add(
                                     new ManualStep(
@@ -81,6 +78,16 @@ record Preparations(Situation s, StepPlanner planner) {
     private Needed byKind(FollowUp step, ReloadPlan plan) {
         return switch (step.kind()) {
             case CONTINUE, MOVE -> Needed.NOTHING;
+            case FINISH_REPAIR ->
+                    new Needed(
+                            List.of(),
+                            Optional.of(
+                                    "The repair of %s isn’t finished. A standby that was restarted may respond without working, until it is reloaded."
+                                            .formatted(
+                                                    Plurals.some(
+                                                            plan.mounts().stream()
+                                                                    .map(m -> m.path().value())
+                                                                    .toList()))));
             case DUE -> byState(step);
             case GO_BACK ->
                     checkFiles(plan, c -> c.code() == Check.Code.WAY_BACK_UNCHECKED && c.risk());
@@ -154,7 +161,7 @@ record Preparations(Situation s, StepPlanner planner) {
         if (cures.copied(found)) {
             return new Needed(List.of(), Optional.of(cures.copiedTo(reload)));
         }
-        return Needed.of(List.of(cures.before(reload, found)));
+        return Needed.of(List.of(cures.before(reload, found).on(cures.nodesToRepair(reload))));
     }
 
     private boolean noneDown(List<MountPath> mounts) {

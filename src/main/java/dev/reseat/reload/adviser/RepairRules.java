@@ -4,6 +4,7 @@ import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.RunningNodes;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.NextStep.Kind;
@@ -13,6 +14,7 @@ import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.MountState;
@@ -21,11 +23,13 @@ import dev.reseat.vault.traits.ServerTraits.Standbys;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -77,6 +81,60 @@ final class RepairRules {
             steps = StateRules.broken(s);
         }
         return steps.isEmpty() ? doubted(s) : steps;
+    }
+
+    /// Ends a repair with a reload of all nodes. A standby that has restarted before the active node could save may be uninitialized,
+    /// and no reading shows that (seen on OpenBao 2.6.2 and 2.7.1).
+    static List<FollowUp> finish(Situation s) {
+        Set<MountPath> own = new HashSet<>(s.hasSeries() ? s.series().paths() : Set.of());
+        s.mounts().forEach(a -> own.add(a.mount().path()));
+        Map<PlannedNode, List<MountPath>> needed = unfinished(s.now(), s.past(), own);
+        if (needed.isEmpty()) {
+            return List.of();
+        }
+        if (s.traits().offersNodeByNode()) {
+            List<MountPath> mounts =
+                    needed.values().stream().flatMap(List::stream).distinct().sorted().toList();
+            return List.of(
+                    new NextStep(Kind.FINISH_REPAIR, mounts, ReloadScope.LOCAL, List.of(), null)
+                            .walking(new RunningNodes(s.now().snapshot())));
+        }
+        // No plan takes these nodes in turn, and a reload of the same binary reaches only its own
+        // node.
+        return needed.entrySet().stream()
+                .<FollowUp>map(e ->
+                        new NextStep(
+                                Kind.FINISH_REPAIR,
+                                e.getValue(),
+                                ReloadScope.LOCAL,
+                                List.of(e.getKey()),
+                                null))
+                .toList();
+    }
+
+    /// Finds the standbys that lack only that reload, for some mounts.
+    static Map<PlannedNode, List<MountPath>> unfinished(
+            Assessment now, PastRuns past, Set<MountPath> among) {
+        ClusterSnapshot snapshot = now.snapshot();
+        Map<PlannedNode, List<MountPath>> needed = new LinkedHashMap<>();
+        if (snapshot.traits().standbys() != Standbys.ANSWER_FOR_THEMSELVES) {
+            return needed;
+        }
+        Map<MountLocation, Set<String>> revived = new TreeMap<>(past.revived());
+        revived.keySet()
+                .removeIf(m ->
+                        !m.namespace().equals(snapshot.namespace())
+                                || !among.contains(m.path())
+                                || now.mount(m.path()).filter(a -> !a.needsAttention()).isEmpty());
+        for (Node node : new RunningNodes(snapshot).all()) {
+            revived.forEach((mount, reloaded) -> {
+                if (!node.active() && !reloaded.contains(node.name())) {
+                    needed.computeIfAbsent(PlannedNode.of(node), _ -> new ArrayList<>())
+                            .add(mount.path());
+                }
+            });
+        }
+        return needed;
     }
 
     /// Returns true if something is left to repair.

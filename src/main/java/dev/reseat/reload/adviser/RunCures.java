@@ -209,7 +209,7 @@ final class RunCures {
 
     /// Names the nodes of the failure that a step repairs. The step itself may take all nodes in turn. Empty if only a
     /// report without a name tells of it.
-    private List<String> nodesToRepair(NextStep repair) {
+    List<String> nodesToRepair(NextStep repair) {
         Set<String> failed = new LinkedHashSet<>(failures.failedNodes());
         failed.addAll(damage.nodes());
         run.reports().failedSenders().stream()

@@ -7,6 +7,7 @@ import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.advice.WayBack;
+import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
@@ -19,6 +20,7 @@ import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.SharedFiles;
 import dev.reseat.vault.traits.ServerTraits.Standbys;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,6 +36,8 @@ final class StateRules {
 
     /// Limits the mounts whose history is searched for a way back.
     private static final int SEARCHED = 50;
+
+    private record Way(String version, boolean lastResort) {}
 
     private StateRules() {}
 
@@ -198,25 +202,46 @@ final class StateRules {
                         .filter(a -> !a.tainted() && !moving.contains(a.mount().path()))
                         .limit(SEARCHED)
                         .toList();
-        Map<String, List<MountPath>> byVersion = new LinkedHashMap<>();
+        // Mounts that have no other way share no step with the rest.
+        Map<Way, List<MountPath>> ways = new LinkedHashMap<>();
         for (Assessed mount : mounts) {
             versionFor(mount, s)
                     .ifPresent(v ->
-                            byVersion
-                                    .computeIfAbsent(v, _ -> new ArrayList<>())
+                            ways.computeIfAbsent(
+                                            new Way(v, needsAnotherVersion(mount, s.now())),
+                                            _ -> new ArrayList<>())
                                     .add(mount.mount().path()));
         }
         return s.following(
-                byVersion.entrySet().stream()
+                ways.entrySet().stream()
                         .map(way ->
                                 NextStep.back(
                                         way.getValue(),
-                                        new WayBack.To(way.getKey(), Pinning.KEEP),
+                                        new WayBack.To(way.getKey().version(), Pinning.KEEP),
                                         s.now().snapshot()))
                         .toList());
     }
 
-    /// Finds a version that a mount has run, or one that is registered in place of its own. Skips builds that have failed on it.
+    /// Returns true if a mount is down on the active node, or its version can't start again. Otherwise it has something to lose.
+    static boolean needsAnotherVersion(Assessed mount, Assessment now) {
+        boolean down =
+                mount.state() instanceof MountState.Down d
+                        && (d.everywhere()
+                                || now.snapshot().active().filter(mount::downAt).isPresent());
+        return down
+                || mount.next() instanceof NextStart.NoRow
+                || now.files().doubtAtActive(mount.next()).isPresent();
+    }
+
+    /// Lists the failures that speak against their version. A file that was missing or wrong says nothing about it.
+    static Stream<FailedReload> failedVersions(Assessment now) {
+        return now.failures()
+                .ever()
+                .filter(f -> !PluginErrorGuide.needsRegisteredFile(f.words()) && now.stillHas(f));
+    }
+
+    /// Finds a version that a mount has run, or one that is registered in place of its own. Skips builds that have failed on it, and
+    /// prefers those that have failed on no other mount.
     private static Optional<String> versionFor(Assessed mount, Situation s) {
         Assessment now = s.now();
         List<PluginBuild> builds = new ArrayList<>();
@@ -228,14 +253,19 @@ final class StateRules {
             builds.addAll(versionsHighestFirst(now, mount.mount()));
         }
         List<FailedReload> failed =
-                now.failures()
-                        .ever()
+                failedVersions(now)
                         .filter(f ->
-                                f.mount().equals(mount.location())
-                                        && f.isAbout(mount.mount().accessor()))
+                                f.type() == mount.mount().path().type()
+                                        && f.plugin().equals(mount.mount().plugin()))
                         .toList();
         return builds.stream()
-                .filter(build -> failed.stream().noneMatch(f -> f.tried(build)))
+                .filter(build ->
+                        failed.stream()
+                                .noneMatch(
+                                        f -> f.tried(build) && f.mount().equals(mount.location())))
+                .sorted(
+                        Comparator.comparing(
+                                build -> failed.stream().anyMatch(f -> f.tried(build))))
                 .flatMap(build -> WayBack.to(now, mount.mount(), build).stream())
                 .findFirst();
     }

@@ -9,12 +9,17 @@ import java.util.stream.Stream;
 ///
 /// @param first the manual steps that it needs without any objection
 /// @param blocked true if a node is known not to start its program
+/// @param exposes true if a write could crash a standby after it
 record TriedStep(
-        FollowUp step, List<Objection> objections, Preparations.Needed first, boolean blocked) {
+        FollowUp step,
+        List<Objection> objections,
+        Preparations.Needed first,
+        boolean blocked,
+        boolean exposes) {
 
     /// Creates a step that the user can't choose.
     static TriedStep withheld(FollowUp step, Objection why) {
-        return new TriedStep(step, List.of(why), Preparations.Needed.NOTHING, false);
+        return new TriedStep(step, List.of(why), Preparations.Needed.NOTHING, false, false);
     }
 
     TriedStep with(Objection further) {
@@ -22,7 +27,8 @@ record TriedStep(
                 step,
                 Stream.concat(objections.stream(), Stream.of(further)).toList(),
                 first,
-                blocked);
+                blocked,
+                exposes);
     }
 
     boolean goesBack() {
@@ -56,6 +62,6 @@ record TriedStep(
     NextSteps.Offer offer() {
         boolean needsNode =
                 first.steps().stream().anyMatch(m -> m.kind() == ManualStep.Kind.RESTART_SERVER);
-        return new NextSteps.Offer(step, before(), blocked || needsNode);
+        return new NextSteps.Offer(step, before(), blocked || needsNode, exposes && !needsNode);
     }
 }

@@ -8,7 +8,6 @@ import dev.reseat.reload.RiskKind;
 import dev.reseat.reload.RunningNodes;
 import dev.reseat.reload.Step;
 import dev.reseat.text.Plurals;
-import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.Probe;
@@ -102,15 +101,13 @@ public final class DownOnStandbys {
         return first;
     }
 
-    /// Returns true if a standby has refused a mount's build because it writes as it starts, as for a migration.
+    /// Returns true if a mount's build writes as it starts for that mount, as for a migration.
     private static boolean writesAtStart(Assessment now, ReloadChoice choice, PlannedMount mount) {
-        return now.failures()
-                .open()
-                .anyMatch(f ->
-                        f.type() == mount.path().type()
-                                && f.plugin().equals(mount.plugin())
-                                && f.tried(ReloadPlan.starts(choice, mount))
-                                && f.words().contains(PluginErrorGuide.REDIRECTED));
+        MountLocation location = new MountLocation(now.snapshot().namespace(), mount.path());
+        return now.failures().writing().stream()
+                .anyMatch(build ->
+                        build.writesFor(
+                                location, mount.plugin(), ReloadPlan.starts(choice, mount)));
     }
 
     /// Names the standbys that have refused a plan's build, or would, and on which its mounts are still down. The build's own write at the

@@ -25,12 +25,14 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.MissedMoves;
+import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.SharedFiles;
 import dev.reseat.vault.snapshot.TokenFacts;
 import dev.reseat.vault.traits.ServerTraits;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Creates a plan from a choice and one snapshot. The same input gives the same plan, except for id and time.
@@ -138,10 +141,11 @@ public final class Planner {
             nodes.sort(failures.failedStandbysFirst());
             unfinished = builds.unfinished(mounts, nodes);
         }
+        Set<MountPath> lost = lost(assessment, chosen);
         StepSplitter.Cut cut =
                 StepSplitter.cut(
                         mounts,
-                        new StepSplitter.Order(canaries, unfinished, Set.of(), first),
+                        new StepSplitter.Order(canaries, unfinished, Set.of(), first, lost),
                         choice,
                         traits,
                         nodes,
@@ -182,7 +186,7 @@ public final class Planner {
         Set<MountPath> together = stranded.together(bare);
         if (!together.isEmpty()) {
             StepSplitter.Order order =
-                    new StepSplitter.Order(canaries, unfinished, together, first);
+                    new StepSplitter.Order(canaries, unfinished, together, first, lost);
             cut = StepSplitter.cut(mounts, order, choice, traits, nodes, snapshot.namespace());
             bare = bare.divided(cut.mounts(), cut.steps());
         }
@@ -203,6 +207,22 @@ public final class Planner {
                                         stranded)
                                 .all();
         return located.with(located.origin(), checks);
+    }
+
+    /// Finds the mounts that are down on all nodes with a version that can't start. They have nothing to lose by an early setting, and
+    /// a standby that restarts then brings them all back.
+    private static Set<MountPath> lost(Assessment now, List<Assessed> chosen) {
+        Map<NextStart, Boolean> gone = new HashMap<>();
+        return chosen.stream()
+                .filter(a -> a.state() instanceof MountState.Down down && down.everywhere())
+                .filter(a ->
+                        gone.computeIfAbsent(
+                                a.next(),
+                                next ->
+                                        next instanceof NextStart.NoRow
+                                                || now.files().doubt(next).isPresent()))
+                .map(a -> a.mount().path())
+                .collect(Collectors.toSet());
     }
 
     /// Returns true if a request by name would also reload a plugin of the other type, and a list can avoid that.

@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /// Divides mounts into requests, which each node gets if they are reloaded one after the other. A version is
@@ -63,11 +64,13 @@ final class StepSplitter {
     /// @param unfinished those that run their build on some nodes only
     /// @param together those whose process can't start again
     /// @param standbysFirst the standbys that get the request for a mount before the active node
+    /// @param setFirst those that get their version before the first reload, at any pace
     record Order(
             List<MountPath> failed,
             Set<MountPath> unfinished,
             Set<MountPath> together,
-            Map<MountPath, Set<NodeAddress>> standbysFirst) {}
+            Map<MountPath, Set<NodeAddress>> standbysFirst,
+            Set<MountPath> setFirst) {}
 
     /// Returns the most mounts that one request names.
     static int largest(ServerTraits traits) {
@@ -162,14 +165,12 @@ final class StepSplitter {
         List<Step> steps = new ArrayList<>();
         List<List<Integer>> groups = nodeGroups(nodes);
         pins(nodes, steps);
-        if (!choice.byBatch()) {
-            set(IntStream.range(0, ordered.size()).boxed().toList(), nodes, steps);
-        }
+        IntPredicate setFirst =
+                m -> !choice.byBatch() || order.setFirst().contains(ordered.get(m).path());
+        set(IntStream.range(0, ordered.size()).filter(setFirst).boxed().toList(), nodes, steps);
         if (choice.byBatch() || traits.standbysCanCrash()) {
             for (Request r : requests) {
-                if (choice.byBatch()) {
-                    set(r.mounts(), nodes, steps);
-                }
+                set(r.mounts().stream().filter(m -> !setFirst.test(m)).toList(), nodes, steps);
                 Set<NodeAddress> first = new HashSet<>();
                 r.mounts()
                         .forEach(m ->

@@ -232,9 +232,7 @@ public final class StrandedMounts {
     /// Finds the move that takes the mounts along which a plan would leave down. It has only the mounts of their plugin.
     public static Optional<ReloadChoice> along(
             Assessment now, ReloadPlan plan, StartEvidence evidence) {
-        if (!plan.says(Code.NEIGHBOR_CANNOT_START)) {
-            return Optional.empty();
-        }
+
         return new StrandedMounts(now, plan, new SharedProcesses(now, plan), evidence).along(plan);
     }
 

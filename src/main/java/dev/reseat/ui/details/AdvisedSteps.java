@@ -157,6 +157,7 @@ record AdvisedSteps(NextSteps steps, Set<MountPath> own, boolean movesOn, boolea
             case GO_BACK -> "details-back";
             case MOVE -> "details-move-on";
             case CONTINUE -> "details-continue";
+            case FINISH_REPAIR -> "details-finish-repair";
         };
     }
 
@@ -194,7 +195,8 @@ record AdvisedSteps(NextSteps steps, Set<MountPath> own, boolean movesOn, boolea
                         ? mounts
                         : Messages.text("reload.next.where", mounts, nodes(step));
         return switch (step.kind()) {
-            case HEAL, DUE -> Messages.text("reload.next.heal", where);
+            case HEAL, DUE, FINISH_REPAIR -> Messages.text("reload.next.heal", where);
+
             case RETRY -> Messages.text("reload.next.retry", where);
             case CONTINUE -> Messages.text("run.continue.with", where);
             case STEP_DOWN -> Messages.text("reload.next.stepDown", nodes(step));

@@ -26,6 +26,11 @@ public sealed interface Answer {
         public Failed {
             items = List.copyOf(items);
         }
+
+        /// Returns true if a standby has pointed to the active node and left a mount down, because its plugin writes as it starts.
+        public boolean redirected() {
+            return status == 307;
+        }
     }
 
     /// A mount that an error text names.

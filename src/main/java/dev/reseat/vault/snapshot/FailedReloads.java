@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 /// @param unread why failures may be missing, as a sentence; empty if none is
 /// @param unreadNote the same for failures of any age, which may only be notes
 /// @param starts the evidence for [SharedFiles], whether they have failed or not
+/// @param writing the builds that a standby has refused, however long ago
 public record FailedReloads(
         List<FailedReload> standing,
         List<FailedReload> old,
@@ -27,7 +28,8 @@ public record FailedReloads(
         List<FailedReload> doubts,
         String unread,
         String unreadNote,
-        List<FileStart> starts) {
+        List<FileStart> starts,
+        List<WritingBuild> writing) {
     public static final FailedReloads NONE =
             new FailedReloads(List.of(), List.of(), List.of(), List.of(), List.of(), "", "");
 
@@ -41,6 +43,7 @@ public record FailedReloads(
         unanswered = List.copyOf(unanswered);
         doubts = List.copyOf(doubts);
         starts = List.copyOf(starts);
+        writing = List.copyOf(writing);
     }
 
     public FailedReloads(
@@ -51,12 +54,12 @@ public record FailedReloads(
             List<FailedReload> doubts,
             String unread,
             String unreadNote) {
-        this(standing, old, past, unanswered, doubts, unread, unreadNote, List.of());
+        this(standing, old, past, unanswered, doubts, unread, unreadNote, List.of(), List.of());
     }
 
     public FailedReloads with(List<FileStart> newer) {
         return new FailedReloads(
-                standing, old, past, unanswered, doubts, unread, unreadNote, newer);
+                standing, old, past, unanswered, doubts, unread, unreadNote, newer, writing);
     }
 
     /// Returns the reloads that no success has followed: standing failures, notes, lost answers and doubts.
@@ -121,7 +124,8 @@ public record FailedReloads(
                 doubts.stream().filter(f -> !mounts.test(f.mount())).toList(),
                 unread,
                 unreadNote,
-                starts);
+                starts,
+                writing);
     }
 
     /// Says that the last reload of one mount failed, where, when and with which words.

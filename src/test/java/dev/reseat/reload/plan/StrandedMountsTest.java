@@ -195,7 +195,7 @@ class StrandedMountsTest {
         assertSays(plan, Level.WARNING, Code.NEIGHBOR_CANNOT_START, "crm/", "missing on bao-0");
         assertEquals(
                 List.of("set crm/", "[billing/, crm/]"),
-                requests(session.plan(session.along(now, plan).orElseThrow())));
+                requests(session.plan(session.along(now, plan).orElseThrow().choice())));
     }
 
     @Test

@@ -189,7 +189,7 @@ class DetailsCardsTest extends DetailsSetup {
                 Remove what has made auth/corp-ci/ fail. The server log may say more.
                 A write can crash bao-1, bao-2, bao-3 once the active node stores it, because auth/corp-ci/ is down there too. \
                 Pause the clients that write to auth/corp-ci/, until it responds on all nodes.
-                - Reload this mount…\
+                ! Reload this mount…\
                 """,
                 first(downEverywhere("auth/corp-ci/"), CORP_CI));
     }
@@ -210,7 +210,7 @@ class DetailsCardsTest extends DetailsSetup {
                 Remove what has made auth/corp/ fail. The server log may say more.
                 A write can crash bao-1, bao-2, bao-3 once the active node stores it, because auth/corp/ is down there too. \
                 Pause the clients that write to auth/corp/, until it responds on all nodes.
-                - Reload this mount…
+                ! Reload this mount…
                 - Go back to v0.9.1…\
                 """,
                 said(model.cards().getFirst()));

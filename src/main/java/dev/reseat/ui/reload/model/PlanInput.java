@@ -6,6 +6,7 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.adviser.MoveAlong;
 import dev.reseat.session.ChoiceBuilder;
 import dev.reseat.session.Scope;
 import dev.reseat.session.Session;
@@ -47,7 +48,7 @@ record PlanInput(
             ReloadPlan plan,
             boolean alarming,
             boolean needsAllNodes,
-            Optional<ReloadChoice> along) {}
+            Optional<MoveAlong> along) {}
 
     /// @param recommended true if this is the recommended step, unaltered
     Planned plan(long number, Assessment now, Session session, boolean recommended) {

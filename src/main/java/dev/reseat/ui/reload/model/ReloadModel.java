@@ -9,6 +9,7 @@ import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.adviser.MoveAlong;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.session.Approval;
@@ -403,11 +404,16 @@ public final class ReloadModel {
 
     /// Finds the action that plans to move the mounts along which the shown plan would leave down. Empty if no move can.
     public Optional<Runnable> moveAlong() {
-        ReloadChoice along = offered.flatMap(PlanInput.Planned::along).orElse(null);
+        ReloadChoice along =
+                offered.flatMap(PlanInput.Planned::along).map(MoveAlong::choice).orElse(null);
         if (along != null && along.target() instanceof ReloadTarget.OfMounts(var mounts)) {
             return Optional.of(() -> move(mounts, Objects.requireNonNull(along.version())));
         }
         return Optional.empty();
+    }
+
+    public boolean recommendsMoveAlong() {
+        return offered.flatMap(PlanInput.Planned::along).filter(MoveAlong::recommended).isPresent();
     }
 
     /// Plans a step after a verdict, or a repair from the details. Sends nothing. Does nothing during a reload.

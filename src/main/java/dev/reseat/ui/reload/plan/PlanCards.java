@@ -92,7 +92,8 @@ public final class PlanCards {
     /// Returns the mounts that the plan would leave down, although it doesn't reload them. Empty if there are none.
     ///
     /// @param moveAlong plans to move them too; empty if no move can
-    static Optional<Card> stranded(ReloadPlan plan, Optional<Runnable> moveAlong) {
+    static Optional<Card> stranded(
+            ReloadPlan plan, Optional<Runnable> moveAlong, boolean recommended) {
         List<Check> stranded =
                 plan.checks().stream()
                         .filter(c -> c.code() == Check.Code.NEIGHBOR_CANNOT_START)
@@ -103,10 +104,15 @@ public final class PlanCards {
         Action[] move =
                 moveAlong.stream()
                         .map(run ->
-                                Action.recommended(
-                                        "reload-move-along",
-                                        Messages.text("reload.moveAlong"),
-                                        run))
+                                recommended
+                                        ? Action.recommended(
+                                                "reload-move-along",
+                                                Messages.text("reload.moveAlong"),
+                                                run)
+                                        : Action.plain(
+                                                "reload-move-along",
+                                                Messages.text("reload.moveAlong"),
+                                                run))
                         .toArray(Action[]::new);
         return Optional.of(
                 Card.framed("reload-stranded", Tone.DANGER, Messages.text("reload.stranded"))

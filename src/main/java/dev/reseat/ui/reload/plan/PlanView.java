@@ -178,7 +178,8 @@ public final class PlanView extends VBox {
         PlanCards.failedBefore(plan, alarming, model.failures()).ifPresent(cards::add);
         PlanCards.stops(plan).ifPresent(cards::add);
         PlanCards.harm(plan).ifPresent(cards::add);
-        PlanCards.stranded(plan, model.moveAlong()).ifPresent(cards::add);
+        PlanCards.stranded(plan, model.moveAlong(), model.recommendsMoveAlong())
+                .ifPresent(cards::add);
         if (plan.steps().isEmpty() && !plan.leftOut().isEmpty()) {
             cards.add(PlanCards.skipped(plan));
         }

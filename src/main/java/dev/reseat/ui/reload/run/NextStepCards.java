@@ -269,7 +269,8 @@ final class NextStepCards {
                             "reload.next.move",
                             move.target().label(),
                             Plurals.of(move.target().connections().size(), "connection"));
-            case RETRY, HEAL, STEP_DOWN, DUE -> Messages.text("run.connections.retry");
+            case RETRY, HEAL, STEP_DOWN, DUE, FINISH_REPAIR ->
+                    Messages.text("run.connections.retry");
         };
     }
 
@@ -284,7 +285,8 @@ final class NextStepCards {
 
     private String words(NextStep step) {
         return switch (reopens(step) ? Kind.HEAL : step.kind()) {
-            case HEAL, DUE -> Messages.text("reload.next.heal", where(step));
+            case HEAL, DUE, FINISH_REPAIR -> Messages.text("reload.next.heal", where(step));
+
             case RETRY -> Messages.text("reload.next.retry", where(step));
             case CONTINUE -> continues(step);
             case MOVE -> Messages.text("reload.next.move", version(step), where(step));
