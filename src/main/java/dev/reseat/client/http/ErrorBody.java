@@ -10,14 +10,12 @@ import tools.jackson.databind.JsonNode;
 ///
 /// @param texts in the server's order, unredacted; may be empty (404 of a read that found nothing)
 /// @param redactor redacts and shortens them for display
-public record ErrorBody(boolean shaped, List<String> texts, TokenRedactor redactor) {
+public record ErrorBody(List<String> texts, TokenRedactor redactor) {
     private static final Pattern FRAME = Pattern.compile("^(\\d+) errors? occurred:\\n\\t\\* ");
 
     public static ErrorBody of(ByteString body, TokenRedactor redactor) {
         JsonNode errors = ReadResponse.exact(body).path("errors");
-        return errors.isArray()
-                ? new ErrorBody(true, ReadResponse.texts(errors), redactor)
-                : new ErrorBody(false, List.of(), redactor);
+        return new ErrorBody(errors.isArray() ? ReadResponse.texts(errors) : List.of(), redactor);
     }
 
     /// All texts in one string, unredacted. Use it to look for evidence.

@@ -29,17 +29,21 @@ public final class FailureParser {
         if (status >= 300 && status < 400) {
             return redirected(reply, tried);
         }
+        return switch (reply.form()) {
+            case ERRORS -> ofServer(reply, tried);
+            // The body isn't quoted, because it may hold a plugin's secrets.
+            case NODE_STATE, ENVELOPE -> new VaultFailure.Rejected(tried, status, "");
+            case OTHER -> ofGateway(reply, tried);
+        };
+    }
+
+    private static VaultFailure ofServer(ReadResponse reply, FailedRequest tried) {
+        int status = reply.status();
         ErrorBody errors = reply.errors();
-        if (isRateLimit(reply)) {
-            return new VaultFailure.RateLimited(
-                    tried,
-                    VaultFailure.RATE_LIMITED,
-                    errors.shaped() ? errors.words() : reply.excerpt());
-        }
-        if (!errors.shaped()) {
-            return unshaped(reply, tried);
-        }
         String words = errors.words();
+        if (isRateLimit(reply)) {
+            return new VaultFailure.RateLimited(tried, VaultFailure.RATE_LIMITED, words);
+        }
         return switch (status) {
             case 400 -> badRequest(tried, errors);
             case 403 -> forbidden(reply, tried, errors);
@@ -88,14 +92,14 @@ public final class FailureParser {
         return new VaultFailure.Elsewhere(tried, "this address leads to " + there, there);
     }
 
-    private static VaultFailure unshaped(ReadResponse reply, FailedRequest tried) {
-        int status = reply.status();
-        if (reply.body().size() == 0 && status >= 500) {
-            return new VaultFailure.Rejected(tried, status, "");
-        }
-        return status == 401 || status == 403
-                ? new VaultFailure.ProxyRefused(tried, status, "", reply.excerpt())
-                : reply.notVault();
+    private static VaultFailure ofGateway(ReadResponse reply, FailedRequest tried) {
+        return switch (reply.status()) {
+            case 401, 403 ->
+                    new VaultFailure.ProxyRefused(tried, reply.status(), "", reply.excerpt());
+            case 429 ->
+                    new VaultFailure.RateLimited(tried, VaultFailure.RATE_LIMITED, reply.excerpt());
+            default -> reply.notVault();
+        };
     }
 
     private static VaultFailure failed(FailedRequest tried, ErrorBody errors) {
@@ -119,9 +123,15 @@ public final class FailureParser {
     /// Returns true if a rate limit has refused a request with 429, also that of a gateway. A standby's health, a lease count quota
     /// and a plugin can have this status too.
     static boolean isRateLimit(ReadResponse reply) {
-        if (reply.status() != 429 || reply.json().has("sealed") || reply.json().has("request_id")) {
-            return false;
-        }
+        return reply.status() == 429
+                && switch (reply.form()) {
+                    case ERRORS -> isRateQuota(reply);
+                    case NODE_STATE, ENVELOPE -> false;
+                    case OTHER -> true;
+                };
+    }
+
+    private static boolean isRateQuota(ReadResponse reply) {
         ErrorBody errors = reply.errors();
         String path = reply.question().path();
         boolean reachesPlugin = !path.startsWith("/v1/sys/") && !path.startsWith("/v1/auth/token/");
@@ -129,11 +139,6 @@ public final class FailureParser {
             return QUOTA.matcher(errors.text()).matches();
         }
         return !isLeaseQuota(errors);
-    }
-
-    /// Returns true for a server error that comes from something other than the server.
-    static boolean isGatewayError(ReadResponse reply) {
-        return reply.status() >= 500 && !reply.errors().shaped() && !reply.json().has("sealed");
     }
 
     private static boolean isLeaseQuota(ErrorBody errors) {

@@ -118,8 +118,9 @@ public final class ReadClient {
     /// "namespaces-list-empty").
     public JsonNode keys(ReadRequest question) throws RequestFailedException {
         ReadResponse reply = ask(question.query("list", "true"));
-        ErrorBody errors = reply.errors();
-        return reply.status() == 404 && errors.shaped() && errors.bare().isEmpty()
+        return reply.status() == 404
+                        && reply.form() == AnswerForm.ERRORS
+                        && reply.errors().bare().isEmpty()
                 ? MissingNode.getInstance()
                 : reply.data();
     }
@@ -426,8 +427,8 @@ public final class ReadClient {
             question = question.query(state + "code", "299");
         }
         ReadResponse reply = askWithoutToken(question);
-        JsonNode health = reply.json();
-        if (health.has("initialized") && health.has("sealed")) {
+        if (reply.isNodeState()) {
+            JsonNode health = reply.json();
             Optional<VaultFailure> other =
                     addresses.misrouted(
                             question.tried(),

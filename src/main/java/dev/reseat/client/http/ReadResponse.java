@@ -39,6 +39,15 @@ public record ReadResponse(
         return exact(body);
     }
 
+    public AnswerForm form() {
+        return AnswerForm.of(exact());
+    }
+
+    /// Returns true for a node's whole health or seal status. A first contact needs more than one field to trust a server.
+    public boolean isNodeState() {
+        return form() == AnswerForm.NODE_STATE && exact().has("initialized");
+    }
+
     public ErrorBody errors() {
         return ErrorBody.of(body, redactor);
     }

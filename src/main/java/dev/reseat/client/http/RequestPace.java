@@ -157,7 +157,7 @@ public final class RequestPace implements Pacing {
         if (FailureParser.isRateLimit(reply)) {
             return true;
         }
-        if (FailureParser.isGatewayError(reply)) {
+        if (reply.status() >= 500 && reply.form() == AnswerForm.OTHER) {
             return reply.status() == 503 && node.othersSucceed(reading);
         }
         node.pass(reading);

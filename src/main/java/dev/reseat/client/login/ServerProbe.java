@@ -71,8 +71,7 @@ public record ServerProbe(ReadClient client, ConnectionAttempt attempt) {
                         why instanceof VaultFailure.TokenRefused && !at.shorter().isEmpty();
                 throw new RequestFailedException(wrongPath ? reply.notVault() : why);
             }
-            JsonNode seal = reply.json();
-            if (!seal.has("sealed") || !seal.has("initialized")) {
+            if (!reply.isNodeState()) {
                 throw new RequestFailedException(reply.notVault());
             }
             return reply;

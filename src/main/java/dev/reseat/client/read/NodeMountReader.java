@@ -1,5 +1,6 @@
 package dev.reseat.client.read;
 
+import dev.reseat.client.http.AnswerForm;
 import dev.reseat.client.http.ErrorBody;
 import dev.reseat.client.http.FailureParser;
 import dev.reseat.client.http.ReadClient;
@@ -169,9 +170,12 @@ public record NodeMountReader(ReadClient client, Namespace namespace) {
                     ? Probe.CannotTell.of(why)
                     : unclear(status, errors);
         }
-        if (!errors.shaped()) {
+        if (reply.form() == AnswerForm.OTHER) {
             return new Probe.CannotTell(
                     "status " + status + " from something other than the server");
+        }
+        if (reply.form() != AnswerForm.ERRORS) {
+            return unclear(status, errors);
         }
         if (isPluginError(errors)) {
             return new Probe.Down(status, errors.words());

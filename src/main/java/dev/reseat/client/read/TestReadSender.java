@@ -1,5 +1,6 @@
 package dev.reseat.client.read;
 
+import dev.reseat.client.http.AnswerForm;
 import dev.reseat.client.http.FailureParser;
 import dev.reseat.client.http.ReadClient;
 import dev.reseat.client.http.ReadRequest;
@@ -35,7 +36,11 @@ public record TestReadSender(ReadClient client, Namespace namespace) {
 
     private TestResult result(NodeAddress node, ReadResponse reply) {
         if (reply.ok()) {
-            return form(reply);
+            return works(reply);
+        }
+        if (reply.status() >= 400 && reply.form() == AnswerForm.ENVELOPE) {
+            return new TestResult.Fails(
+                    reply.status(), "the plugin answered with status " + reply.status());
         }
         VaultFailure why = FailureParser.of(reply);
         boolean refused = why instanceof VaultFailure.Rejected || !why.leavesOpen();
@@ -49,7 +54,7 @@ public record TestReadSender(ReadClient client, Namespace namespace) {
                 .orElse(new TestResult.Fails(reply.status(), words));
     }
 
-    private static TestResult form(ReadResponse reply) {
+    private static TestResult works(ReadResponse reply) {
         JsonNode json = reply.json();
         if (!json.path("lease_id").asString("").isEmpty() || json.path("auth").isObject()) {
             return new TestResult.Unclear("each read of this path creates new credentials");

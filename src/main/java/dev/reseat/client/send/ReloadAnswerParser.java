@@ -1,5 +1,6 @@
 package dev.reseat.client.send;
 
+import dev.reseat.client.http.AnswerForm;
 import dev.reseat.client.http.ConnectionErrors;
 import dev.reseat.client.http.ErrorBody;
 import dev.reseat.client.http.FailureParser;
@@ -13,7 +14,6 @@ import dev.reseat.vault.answer.PlannedRequest;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import okio.ByteString;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -51,14 +51,20 @@ final class ReloadAnswerParser {
             return new Answer.Refused(
                     status, to, "the server pointed elsewhere, and nothing was sent there");
         }
-        if (status == 200 || status == 202 || status == 204) {
-            return done(status, answer.body(), redactor);
+        if (status == 204 && answer.body().size() == 0) {
+            return new Answer.Done(status, "", "", List.of());
         }
-        ErrorBody errors = ErrorBody.of(answer.body(), redactor);
-        if (!errors.shaped()) {
+        JsonNode json = ReadResponse.exact(answer.body());
+        boolean success = status == 200 || status == 202 || status == 204;
+        // The server answers a reload in no other form.
+        if (AnswerForm.of(json) != (success ? AnswerForm.ENVELOPE : AnswerForm.ERRORS)) {
             return new Answer.Lost(
                     "status " + status + " came from something other than the server");
         }
+        if (success) {
+            return done(status, json, redactor);
+        }
+        ErrorBody errors = ErrorBody.of(answer.body(), redactor);
         if (errors.text().startsWith(Answer.Lost.AGENT_GAVE_UP)) {
             return new Answer.Lost(
                     "an agent or proxy in between gave up (" + OneLine.of(errors.words()) + ")");
@@ -80,15 +86,7 @@ final class ReloadAnswerParser {
         return new Answer.Failed(status, errors.words(), List.of());
     }
 
-    private static Answer done(int status, ByteString body, TokenRedactor redactor) {
-        if (status == 204 && body.size() == 0) {
-            return new Answer.Done(status, "", "", List.of());
-        }
-        JsonNode json = ReadResponse.exact(body);
-        if (!json.has("request_id")) {
-            return new Answer.Lost(
-                    "status " + status + " came from something other than the server");
-        }
+    private static Answer done(int status, JsonNode json, TokenRedactor redactor) {
         if (json.path("wrap_info").isObject()) {
             // The wrapping token beside it is a secret, which could run the request later.
             String accessor = redactor.fit(json.path("wrap_info").path("accessor").asString(""));

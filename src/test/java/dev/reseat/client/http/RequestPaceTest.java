@@ -115,6 +115,52 @@ class RequestPaceTest {
         assertEquals(0, pace.longWaits());
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"message\":\"too many\",\"request_id\":\"k\"}",
+                "{\"lease_id\":\"\"}",
+                ""
+            })
+    void any429ThatIsNotTheServersIsALimit(String body) {
+        refuse("GET", "docs/", 1, body, "");
+
+        assertEquals(new Probe.Serves(), probe());
+        assertEquals(1, seconds());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {403, 404, 429, 500, 503})
+    void aPluginsOwnStatusFailsATestReadAndIsNoLimit(int status) throws Exception {
+        String envelope = "{\"request_id\":\"r\",\"lease_id\":\"\",\"data\":{\"key\":\"hunter2\"}}";
+        succeed();
+        server.play("GET", "/v1/docs/info", status, envelope);
+        server.play("GET", "/v1/docs/", status, envelope);
+
+        assertEquals(
+                new TestResult.Fails(status, "the plugin answered with status " + status),
+                testRead());
+        assertEquals(new Probe.CannotTell("status " + status), probe());
+        assertEquals(0, seconds());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {PAGE, "{\"message\":\"no upstream\",\"request_id\":\"k\"}", ""})
+    void aGateways502LeavesATestReadUnclear(String body) {
+        server.play("GET", "/v1/docs/info", 502, body);
+
+        assertInstanceOf(TestResult.Unclear.class, testRead());
+    }
+
+    @Test
+    void theHealthOfASealedNodeIsNoLimit() throws Exception {
+        succeed();
+        server.play("GET", "/v1/sys/health", 503, "{\"initialized\":true,\"sealed\":true}");
+
+        assertTrue(client.health(at).path("sealed").asBoolean());
+        assertEquals(0, seconds());
+    }
+
     @Test
     void listsProbesAndCapabilitiesWaitToo() throws Exception {
         refuse("GET", "sys/mounts", 1, LIMIT, "");

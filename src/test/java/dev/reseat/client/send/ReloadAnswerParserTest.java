@@ -24,6 +24,11 @@ class ReloadAnswerParserTest {
     private static final PlannedRequest BY_NAME = Reloads.wire("{\"plugin\":\"kv\"}");
 
     @Test
+    void aRequestIdAloneIsNotTheServersSuccess() {
+        assertInstanceOf(Answer.Lost.class, answer(BY_MOUNTS, 200, "{\"request_id\":\"k\"}"));
+    }
+
+    @Test
     void anAgentThatGivesUpHasLostTheAnswerOfAReloadThatProbablyFailed() {
         Answer answer =
                 answer(
@@ -42,12 +47,15 @@ class ReloadAnswerParserTest {
                         answer(
                                 BY_MOUNTS,
                                 200,
-                                "{\"request_id\":\"\",\"data\":null,\"wrap_info\":{\"token\":\"wrapping-secret\",\"accessor\":\"lpqSrw\"}}"));
+                                "{\"request_id\":\"\",\"lease_id\":\"\",\"data\":null,\"wrap_info\":{\"token\":\"wrapping-secret\",\"accessor\":\"lpqSrw\"}}"));
         assertTrue(held.held() && held.words().contains("lpqSrw"), held::toString);
         assertEquals(-1, held.toString().indexOf("wrapping-secret"));
         assertInstanceOf(
                 Answer.Done.class,
-                answer(BY_MOUNTS, 200, "{\"request_id\":\"r\",\"wrap_info\":null}"));
+                answer(
+                        BY_MOUNTS,
+                        200,
+                        "{\"request_id\":\"r\",\"lease_id\":\"\",\"wrap_info\":null}"));
     }
 
     @ParameterizedTest
@@ -196,7 +204,7 @@ class ReloadAnswerParserTest {
                                 answer(
                                         BY_MOUNTS,
                                         200,
-                                        "{\"request_id\":\"r\",\"warnings\":[\"seen s.mine\"]}"))
+                                        "{\"request_id\":\"r\",\"lease_id\":\"\",\"warnings\":[\"seen s.mine\"]}"))
                         .warnings());
     }
 
@@ -248,7 +256,7 @@ class ReloadAnswerParserTest {
     @Test
     void aWrappedAnswerWithoutAnAccessorProvesNothing() {
         String wrapped =
-                "{\"request_id\":\"\",\"data\":null,\"wrap_info\":{\"token\":\"s.x\"},\"warnings\":null}";
+                "{\"request_id\":\"\",\"lease_id\":\"\",\"data\":null,\"wrap_info\":{\"token\":\"s.x\"},\"warnings\":null}";
 
         assertInstanceOf(Answer.Lost.class, answer(BY_MOUNTS, 200, wrapped));
     }

@@ -134,7 +134,7 @@ class ReloadSenderTest {
                 new MockResponse.Builder()
                         .code(202)
                         .body(
-                                "{\"request_id\":\"r-2\",\"data\":{\"reload_id\":\"l-2\"},\"warnings\":[\"w\"]}")
+                                "{\"request_id\":\"r-2\",\"lease_id\":\"\",\"data\":{\"reload_id\":\"l-2\"},\"warnings\":[\"w\"]}")
                         .build());
 
         Answer answer = Reloads.line(address).send(address, Reloads.mounts(), () -> false);
