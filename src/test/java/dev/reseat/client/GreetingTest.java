@@ -155,6 +155,27 @@ class GreetingTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "502 | ''",
+                "503 | <html>No server is available</html>",
+                "504 | {\"request_id\":\"k\"}"
+            })
+    void aGatewayThatMayHaveNoNodeIsNoWrongAddress(int status, String body) {
+        answer(SEAL, status, body);
+
+        VaultFailure why =
+                VaultDouble.failure(TokenSignIn.with(signIn, http(), new Token("s.test")));
+
+        assertEquals(
+                "%s answers with status %s, possibly from a gateway that reaches no node."
+                        .formatted(http().address(), status),
+                why.what());
+        assertTrue(why.advice().startsWith("Read sys/health at each node"), why.advice());
+    }
+
     @Test
     void tellsPlainHttpAtAnHttpsPort() {
         answer(SEAL, 400, "Client sent an HTTP request to an HTTPS server.\n");

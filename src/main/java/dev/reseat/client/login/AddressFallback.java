@@ -35,7 +35,7 @@ public record AddressFallback(HttpClients clients, Consumer<ConnectionStep.Stage
 
         /// Returns true for the answer of a load balancer that has no healthy node.
         private static boolean isBalancer(VaultFailure why) {
-            return why instanceof VaultFailure.NotVault f && f.status() >= 502 && f.status() <= 504;
+            return why instanceof VaultFailure.NotVault f && f.mayLackNode();
         }
     }
 

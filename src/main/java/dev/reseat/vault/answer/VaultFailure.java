@@ -102,7 +102,12 @@ public sealed interface VaultFailure {
     /// The answer is not from Vault or OpenBao, but from a proxy, a web server or another program.
     ///
     /// @param words the beginning of the answer, so that the user can recognize it
-    record NotVault(FailedRequest tried, int status, String words) implements VaultFailure {}
+    record NotVault(FailedRequest tried, int status, String words) implements VaultFailure {
+        /// Returns true for the statuses of a gateway that has no working node.
+        public boolean mayLackNode() {
+            return status >= 502 && status <= 504;
+        }
+    }
 
     /// This server doesn't support namespaces. It would ignore the header and act on its root, so Reseat sends nothing.
     record NamespaceIgnored(FailedRequest tried, Namespace namespace, String server)
@@ -176,6 +181,9 @@ public sealed interface VaultFailure {
             case RateLimited f -> f.clause();
             case QuotaFull f -> "the server answered “" + f.words() + "”";
             case Rejected f -> "the server refused with status " + f.status();
+            case NotVault f when f.mayLackNode() ->
+                    "%s answers with status %s, possibly from a gateway that reaches no node"
+                            .formatted(f.tried().address(), f.status());
             case NotVault f ->
                     "something at %s responds, but not like Vault or OpenBao"
                             .formatted(f.tried().address());
@@ -234,6 +242,8 @@ public sealed interface VaultFailure {
             case RateLimited _ -> "Wait a moment, then try again.";
             case QuotaFull _ -> "Revoke unused leases, or raise the quota.";
             case Rejected _ -> "See the server’s message and its log.";
+            case NotVault f when f.mayLackNode() ->
+                    "Read sys/health at each node’s own address. If one is active, see the gateway’s health check, limits and log.";
             case NotVault _ ->
                     "Check the address. It may belong to a proxy or another program, or need https instead of http.";
             case NamespaceIgnored f ->
