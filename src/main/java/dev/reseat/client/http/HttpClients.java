@@ -18,7 +18,7 @@ import okhttp3.Protocol;
 /// @param network describes proxies and authorities in error messages
 /// @param single for reads of one item
 /// @param list for long lists, which are parsed while they arrive
-/// @param probe for help requests, which are never repeated
+/// @param probe for help requests, test reads and logins, which are never repeated
 /// @param reload for reloads: a separate connection, no time limit, sent only once
 public record HttpClients(
         NetworkSetup network,
@@ -112,17 +112,16 @@ public record HttpClients(
                 .build();
     }
 
-    /// Returns these clients with single reads that wait as long as a login takes. They are never repeated, because some codes
+    /// Returns these clients with probes that wait as long as a login takes. A login is sent like a probe, because some codes
     /// count only once. Each has its own connection, because the user may take long to answer in between.
     public HttpClients forLogin() {
         OkHttpClient patient =
-                single.newBuilder()
+                probe.newBuilder()
                         .readTimeout(LOGIN)
                         .callTimeout(LOGIN)
                         .connectionPool(new ConnectionPool(0, 1, TimeUnit.SECONDS))
-                        .retryOnConnectionFailure(false)
                         .build();
-        return new HttpClients(network.unpaced(), patient, list, probe, reload);
+        return new HttpClients(network.unpaced(), single, list, patient, reload);
     }
 
     /// Returns these clients with a probe that has no time limit, but ends when the given question is cancelled.

@@ -177,7 +177,7 @@ public final class ReadClient {
     public ReadResponse askOnce(ReadRequest question) throws RequestFailedException {
         ReadResponse reply = paced(question, probes, () -> sendOnce(question));
         // A login is no read, and its answer can be wrapped for other reasons.
-        return question.body() == null ? unheld(reply) : reply;
+        return question.body() == null && token != null ? unheld(reply) : reply;
     }
 
     private ReadResponse sendOnce(ReadRequest question) throws RequestFailedException {

@@ -1,5 +1,6 @@
 package dev.reseat.client.login;
 
+import dev.reseat.client.http.AnswerForm;
 import dev.reseat.client.http.ErrorBody;
 import dev.reseat.client.http.FailureParser;
 import dev.reseat.client.http.HttpClients;
@@ -156,7 +157,7 @@ public record LoginClient(
                     "");
         }
         ReadRequest open = get("sys/wrapping/unwrap").body("{}");
-        return auth(client(new Token(wrapping)).askOnce(open));
+        return auth(send(client(new Token(wrapping)), open));
     }
 
     ReadResponse post(String path, Map<String, ?> body) throws RequestFailedException {
@@ -168,7 +169,17 @@ public record LoginClient(
     }
 
     ReadResponse ask(ReadRequest question) throws RequestFailedException {
-        return client(null).askWithoutToken(question);
+        return send(client(null), question);
+    }
+
+    /// Sends a request once. Throws for a gateway's error, which says nothing about what the user entered.
+    private static ReadResponse send(ReadClient client, ReadRequest question)
+            throws RequestFailedException {
+        ReadResponse reply = client.askOnce(question);
+        if (!reply.ok() && reply.form() == AnswerForm.OTHER) {
+            throw new RequestFailedException(FailureParser.of(reply));
+        }
+        return reply;
     }
 
     /// Sends one request and waits as long as the server does, unless the user cancels the question. Completes it.
@@ -176,12 +187,13 @@ public record LoginClient(
             throws RequestFailedException {
         ReadRequest question = get(path).body(JSON.writeValueAsString(body));
         try {
-            return new ReadClient(
+            return send(
+                    new ReadClient(
                             clients.until(asked),
                             new TrustedAddresses(server.address()),
                             null,
-                            redactor)
-                    .askOnce(question);
+                            redactor),
+                    question);
         } catch (RequestFailedException e) {
             if (asked.isCancelled()) {
                 throw new CancellationException("ended while waiting for the user");

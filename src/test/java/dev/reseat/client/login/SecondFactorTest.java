@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.client.AuthServer;
+import dev.reseat.client.VaultDouble;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Login;
@@ -16,12 +17,15 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import mockwebserver3.MockResponse;
 import mockwebserver3.RecordedRequest;
 import mockwebserver3.SocketEffect;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SecondFactorTest {
     private static final String LOGIN = "auth/userpass/login/alex";
@@ -82,6 +86,38 @@ class SecondFactorTest {
         assertInstanceOf(
                 Outcome.SignedIn.class,
                 server.login(_ -> CompletableFuture.completedFuture("123456")));
+    }
+
+    /// OkHttp repeats such a request by itself.
+    @ParameterizedTest
+    @ValueSource(strings = {LOGIN, VALIDATE})
+    void aPasswordOrCodeIsSentOnceAlsoIfAGatewayAsksForMore(String path) {
+        require(TOTP);
+        AtomicInteger sent = new AtomicInteger();
+        server.on(
+                path,
+                _ -> {
+                    sent.incrementAndGet();
+                    return new MockResponse.Builder()
+                            .code(503)
+                            .addHeader("Retry-After", "0")
+                            .build();
+                });
+
+        Outcome outcome = server.login(_ -> CompletableFuture.completedFuture("123456"));
+
+        assertEquals(1, sent.get());
+        assertInstanceOf(VaultFailure.NotVault.class, VaultDouble.failure(outcome));
+    }
+
+    @Test
+    void aGatewaysRefusalIsNoWrongCode() {
+        require(TOTP);
+        server.on(VALIDATE, _ -> AuthServer.answer(403, "<html>Forbidden</html>"));
+
+        Outcome outcome = server.login(_ -> CompletableFuture.completedFuture("123456"));
+
+        assertInstanceOf(VaultFailure.ProxyRefused.class, VaultDouble.failure(outcome));
     }
 
     @Test
