@@ -448,7 +448,14 @@ public final class CheckAgain {
         if (read != null
                 && probe instanceof Probe.Serves
                 && run.cells().at(place).tests().before() instanceof TestResult.Works) {
-            switch (cluster.test(node.asked(), read)) {
+            TestResult result = cluster.test(node.asked(), read);
+            boolean setAnew =
+                    seen instanceof MountReading.Own own
+                            && !own.configuredVersion().equals(plannedVersion(run, place));
+            if (run.cells().at(place).tests().unanswered() && run.touched(place) && !setAnew) {
+                recorder.record((n, at) -> new ReloadEvent.Tested(n, at, place, result, 0));
+            }
+            switch (result) {
                 case TestResult.Works _ -> {}
                 case TestResult.Fails _ -> impaired.add(read + " fails on " + node.name());
                 case TestResult.Unclear u ->

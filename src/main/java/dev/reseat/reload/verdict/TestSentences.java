@@ -63,15 +63,29 @@ public final class TestSentences {
                                 + " before and after the reload.");
     }
 
+    /// Names the reads that worked before a run and have had no result since, each with its node.
+    ///
+    /// @param mounts selects the mounts whose reads count
+    public static List<String> unanswered(ReloadRun run, Predicate<PlannedMount> mounts) {
+        return new TestSentences(run).reads(mounts, TestComparison::unanswered);
+    }
+
     private static boolean sameForm(TestComparison tests) {
         return tests.before() != null && tests.before().equals(tests.after());
     }
 
     private void add(List<String> lines, String result, Predicate<TestComparison> has) {
+        List<String> reads = reads(_ -> true, has);
+        if (!reads.isEmpty()) {
+            lines.add(result + Plurals.some(reads) + ".");
+        }
+    }
+
+    private List<String> reads(Predicate<PlannedMount> mounts, Predicate<TestComparison> has) {
         List<String> reads = new ArrayList<>();
         for (int m = 0; m < run.plan().mounts().size(); m++) {
             PlannedMount mount = run.plan().mounts().get(m);
-            if (mount.testRead() != null) {
+            if (mount.testRead() != null && mounts.test(mount)) {
                 List<String> nodes = nodes(m, has);
                 if (!nodes.isEmpty()) {
                     String where =
@@ -80,9 +94,7 @@ public final class TestSentences {
                 }
             }
         }
-        if (!reads.isEmpty()) {
-            lines.add(result + Plurals.some(reads) + ".");
-        }
+        return reads;
     }
 
     private List<String> nodes(int mount, Predicate<TestComparison> has) {
