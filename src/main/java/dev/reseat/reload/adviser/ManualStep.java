@@ -27,6 +27,8 @@ public record ManualStep(
         REMOVE_CAUSE,
         /// Makes sure that a step does no harm.
         CHECK_FILES,
+        /// Tries a test read that has had no result since its mount's reload.
+        TRY_READ,
         /// Makes nodes reachable, so that the user needn't accept them as unseen.
         REACH_NODES,
         /// Points the user's shell or saved connection to a node that serves.

@@ -69,6 +69,9 @@ record Preparations(Situation s, StepPlanner planner) {
         plan.checks().stream()
                 .filter(Check::denied)
                 .forEach(c -> all.add(new ManualStep(ManualStep.Kind.SIGN_IN, c.text())));
+        if (step.kind() == Kind.CONTINUE) {
+            UnclearReads.toTry(s.runs()).ifPresent(all::add);
+        }
         if (step.kind() == Kind.CONTINUE && s.reportsUnconfirmed()) {
             all.add(ManualSteps.withoutReports(plan.reporting()));
         }

@@ -19,11 +19,16 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.SimulatedRun;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.Verdict.Word;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.adviser.ManualStep;
+import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.EventText;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.TestRead;
 import dev.reseat.vault.answer.TestResult;
+import dev.reseat.vault.plugins.Mount;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -31,11 +36,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A read that a person named for a mount, compared before and after its reload.
 class TestReadRunTest {
     private static final TestResult WORKS = new TestResult.Works(List.of("max_ttl"), 0);
     private static final TestResult FAILS = new TestResult.Fails(500, "no key");
+    private static final TestResult UNCLEAR = new TestResult.Unclear("no answer");
 
     private final SimulatedRun stage = new SimulatedRun();
 
@@ -173,6 +180,84 @@ class TestReadRunTest {
                 "Still works: docs-0/config on 2 nodes."
                         + " Worked before, but couldn’t be tried again: docs-0/config on bao-1.",
                 run.verdict().orElseThrow().beside());
+    }
+
+    /// Runs a plan of three mounts whose first read is unclear, and checks it again.
+    private ReloadRun checked(TestResult atCheck) throws Exception {
+        ReloadPlan plan = plan(3);
+        ScriptedCluster cluster = stage.cluster(plan);
+        ReloadRun run = run(cluster, plan, WORKS, UNCLEAR);
+        cluster.testing((_, _) -> atCheck);
+        return stage.again(run, cluster);
+    }
+
+    private static NextSteps advice(ReloadRun run) {
+        return advice(RunSeries.of(List.of(), run));
+    }
+
+    /// Advises while only the first of three mounts runs the new version.
+    private static NextSteps advice(RunSeries series) {
+        List<Mount> mounts =
+                List.of(
+                        Example.mount("docs-0/", "docs", Plans.NEW.version(), Plans.NEW),
+                        Example.mount("docs-1/", "docs", Plans.NEW.version(), Plans.OLD),
+                        Example.mount("docs-2/", "docs", Plans.NEW.version(), Plans.OLD));
+        return Plans.after(series, Example.snapshot(BAO_2_7, mounts, Plans.ROWS));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void anUnclearReadIsCheckedAgainBeforeAnythingElse(int mounts) throws Exception {
+        ReloadPlan plan = plan(mounts);
+
+        assertEquals(NextSteps.CHECK_FIRST, advice(run(stage.cluster(plan), plan, WORKS, UNCLEAR)));
+    }
+
+    @Test
+    void aReadThatStaysUnclearIsTriedByHandBeforeContinuing() throws Exception {
+        NextSteps next = advice(checked(UNCLEAR));
+
+        assertEquals(NextStep.Kind.CONTINUE, next.recommended().orElseThrow().kind());
+        assertEquals(
+                List.of(ManualStep.Kind.TRY_READ),
+                next.first().stream().map(ManualStep::kind).toList());
+        assertTrue(
+                next.first().getFirst().text().contains("docs-0/config on 3 nodes"),
+                next::toString);
+    }
+
+    @Test
+    void onlyTheLastReloadOfAMountDecidesWhetherItsReadIsTriedByHand() throws Exception {
+        ReloadRun unclear = checked(UNCLEAR);
+        ReloadPlan again = plan(1);
+        SimulatedRun later = new SimulatedRun();
+        ScriptedCluster cluster = later.cluster(again);
+        cluster.testing((_, _) -> WORKS);
+        ReloadRun works = later.run(cluster, again);
+
+        NextSteps next = advice(RunSeries.of(List.of(unclear), works));
+
+        assertEquals(List.of(), next.of(NextStep.Kind.CONTINUE).getFirst().before());
+    }
+
+    @Test
+    void aReadThatWorksAtTheCheckNeedsNoManualStep() throws Exception {
+        NextSteps next = advice(checked(WORKS));
+
+        assertEquals(NextStep.Kind.CONTINUE, next.recommended().orElseThrow().kind());
+        assertEquals(List.of(), next.first());
+    }
+
+    @Test
+    void aReadThatFailsAtTheCheckIsAFailureAndHoldsTheRest() throws Exception {
+        ReloadRun run = checked(FAILS);
+
+        assertTrue(run.failsTest(new ReloadEvent.CellRef(0, 0)));
+        assertTrue(
+                advice(run)
+                        .recommended()
+                        .filter(o -> o.kind() == NextStep.Kind.CONTINUE)
+                        .isEmpty());
     }
 
     @Test
