@@ -78,7 +78,8 @@ final class LastToken {
                 "You signed in at %s, which is down. This command still has its token, but a later one may get none."
                         .formatted(mount));
         for (NextSteps.Offer offer : after.next(session).offers()) {
-            ReloadChoice step = ChoiceBuilder.of(offer.step(), ChoiceBuilder.USUAL_PACE);
+            ReloadChoice step =
+                    ChoiceBuilder.of(offer.step(), ChoiceBuilder.USUAL_PACE, after.now());
             offer.before().forEach(act -> out.say("First: " + act.text()));
             call.signals().endChange();
             Optional<String> answer =

@@ -357,7 +357,7 @@ final class ReloadCommand extends Subcommand {
                 version != null && target instanceof ReloadTarget.OfMounts(var paths)
                         ? names.version(names.onlyPlugin(paths), version).build().version()
                         : null;
-        return change.make(
+        ReloadChoice choice =
                 new ReloadChoice(
                         target,
                         chosen.field(),
@@ -365,6 +365,7 @@ final class ReloadCommand extends Subcommand {
                         at,
                         to,
                         to != null,
-                        ReloadChoice.Pinning.KEEP));
+                        ReloadChoice.Pinning.KEEP);
+        return change.make(wanted.isEmpty() ? Scope.byDefault(choice, change.now()) : choice);
     }
 }

@@ -82,7 +82,7 @@ final class StoredJson {
                     """
                     {
                       "origin": {"cluster": "", "unlisted": "", "by": "", "note": "", "kubernetes": null, "clusterId": "", "bastion": "", "nodeAddresses": []},
-                      "choice": {"nodes": [], "version": null, "byBatch": false, "pinning": "KEEP", "earlier": []},
+                      "choice": {"nodes": [], "version": null, "byBatch": false, "pinning": "KEEP", "earlier": [], "globalForSilence": false},
                       "mounts": {"accessor": "", "pinned": "", "overridesPin": false, "testRead": null},
                       "nodes": {"needsRestart": false, "sharing": 0, "standsFor": ""},
                       "steps": {"pin": false},

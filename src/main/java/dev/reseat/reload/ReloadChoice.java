@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 ///     restarting standby, would start it on every mount that is set to it. False to return to a version that has run: that is
 ///     set on all mounts first.
 /// @param earlier the mounts that earlier runs of the same move have changed, as they were before the move
+/// @param globalForSilence true if the user named no scope, and only a silent standby has made it global. It outlasts the
+///     silence, because the same choice is planned again before it is sent.
 public record ReloadChoice(
         ReloadTarget target,
         ReloadScope scope,
@@ -22,7 +24,8 @@ public record ReloadChoice(
         @Nullable String version,
         boolean byBatch,
         Pinning pinning,
-        List<PlannedMount> earlier) {
+        List<PlannedMount> earlier,
+        boolean globalForSilence) {
     /// The change to the pins of the chosen plugins. A pin decides for all mounts of its plugin, in all namespaces.
     public enum Pinning {
         /// A pin stays, unless a version is chosen: then it moves, because servers refuse to set a version beside a pin.
@@ -35,6 +38,19 @@ public record ReloadChoice(
     public ReloadChoice {
         nodes = List.copyOf(nodes);
         earlier = List.copyOf(earlier);
+    }
+
+    /// Creates a choice whose scope doesn't depend on a silent standby.
+    public ReloadChoice(
+            ReloadTarget target,
+            ReloadScope scope,
+            Pace pace,
+            List<NodeAddress> nodes,
+            @Nullable String version,
+            boolean byBatch,
+            Pinning pinning,
+            List<PlannedMount> earlier) {
+        this(target, scope, pace, nodes, version, byBatch, pinning, earlier, false);
     }
 
     /// Creates a choice that follows no other run.
@@ -62,6 +78,11 @@ public record ReloadChoice(
     /// Creates a choice for the active node or the whole cluster.
     public ReloadChoice(ReloadTarget target, ReloadScope scope, Pace pace) {
         this(target, scope, pace, List.of(), null);
+    }
+
+    public ReloadChoice withGlobalForSilence(boolean forSilence) {
+        return new ReloadChoice(
+                target, scope, pace, nodes, version, byBatch, pinning, earlier, forSilence);
     }
 
     /// Returns true if the plan sets versions or pins before it reloads.

@@ -3,6 +3,7 @@ package dev.reseat.reload;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.ExternalMounts.Reply;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.ServerVersion;
 import dev.reseat.vault.traits.TraitsTable;
@@ -33,8 +34,29 @@ public record RunningNodes(ClusterSnapshot snapshot) {
         return snapshot.traits().standbysCanCrash() && obstacle().isEmpty();
     }
 
+    /// Returns true if they would take turns, but for silent standbys. Waiting may cure that.
+    public boolean takeTurnsButForSilence() {
+        return snapshot.traits().standbysCanCrash()
+                && !silentStandbys().isEmpty()
+                && obstacle(silentStandbys()).isEmpty();
+    }
+
+    /// Lists the standbys that report their health, but give the token no answer at all. One that forwards isn't silent.
+    public List<Node> silentStandbys() {
+        return all().stream()
+                .filter(n -> !n.active())
+                .filter(n ->
+                        withoutOwnAnswer(n).filter(h -> h.reply() == Reply.SILENCE).isPresent())
+                .toList();
+    }
+
     /// Says why they can't all be reloaded one after the other, as a clause. Empty if they can.
     public Optional<String> obstacle() {
+        return obstacle(List.of());
+    }
+
+    /// @param excused the nodes to treat as if they answered
+    private Optional<String> obstacle(List<Node> excused) {
         if (snapshot.nodes() instanceof Part.Partial<?> partial) {
             return Optional.of(
                     "the list of nodes is incomplete (%s)".formatted(partial.why().brief()));
@@ -52,10 +74,10 @@ public record RunningNodes(ClusterSnapshot snapshot) {
         if (snapshot.onlyGlobal()) {
             return Optional.of(ONLY_GLOBAL);
         }
-        return nodes.stream().flatMap(n -> obstacle(n, nodes).stream()).findFirst();
+        return nodes.stream().flatMap(n -> obstacle(n, nodes, excused).stream()).findFirst();
     }
 
-    private Optional<String> obstacle(Node node, List<Node> all) {
+    private Optional<String> obstacle(Node node, List<Node> all, List<Node> excused) {
         boolean shared = all.stream().filter(n -> n.asked().equals(node.asked())).count() > 1;
         if (node.failure().isPresent() || node.way() != Node.Way.OWN || shared) {
             return Optional.of(
@@ -65,14 +87,17 @@ public record RunningNodes(ClusterSnapshot snapshot) {
                 .standbysCanCrash()) {
             return Optional.of("%s runs %s".formatted(node.name(), node.version()));
         }
-        return whySilent(node)
-                .map(why ->
+        if (excused.contains(node)) {
+            return Optional.empty();
+        }
+        return withoutOwnAnswer(node)
+                .map(host ->
                         "%s gives your token no answer of its own (%s)"
-                                .formatted(node.name(), why));
+                                .formatted(node.name(), host.unread()));
     }
 
     /// Returns true if a standby gives no answer of its own, although its version could and Reseat has asked it.
-    public boolean anyStandbySilent() {
+    public boolean anyStandbyWithoutOwnAnswer() {
         if (!snapshot.traits().byVersion().offersNodeByNode() || snapshot.limitedToken()) {
             return false;
         }
@@ -80,13 +105,12 @@ public record RunningNodes(ClusterSnapshot snapshot) {
         return allForward
                 || all().stream()
                         .filter(n -> !n.active() && n.way() == Node.Way.OWN)
-                        .anyMatch(n -> whySilent(n).isPresent());
+                        .anyMatch(n -> withoutOwnAnswer(n).isPresent());
     }
 
-    private Optional<String> whySilent(Node node) {
+    private Optional<ExternalMounts.Host> withoutOwnAnswer(Node node) {
         return snapshot.external().hosts().stream()
-                .filter(host -> node.asked().equals(host.asked()) && !host.answers())
-                .findFirst()
-                .map(ExternalMounts.Host::unread);
+                .filter(host -> node.asked().equals(host.asked()) && host.reply() != Reply.OWN)
+                .findFirst();
     }
 }

@@ -8,10 +8,11 @@ import java.util.Optional;
 public final class UnseenCure {
     public static final String UNLIMITED_TOKEN =
             "To check them, use a token without a limit of uses.";
+    public static final String WAIT = "Wait until each standby answers.";
 
     private UnseenCure() {}
 
-    /// Returns sentences. Empty unless an unaccepted address, a load balancer or the token's limit is in the way.
+    /// Returns sentences. Empty unless an unaccepted address, a load balancer, the token's limit or a silent standby is in the way.
     public static Optional<String> of(ReloadPlan plan) {
         if (plan.nodes().stream().anyMatch(n -> Balancing.NOT_ACCEPTED.equals(n.unseen()))) {
             return Optional.of(Balancing.ACCEPT);
@@ -24,6 +25,6 @@ public final class UnseenCure {
             return Optional.of(
                     "With this token, the standbys stay unconfirmed. " + UNLIMITED_TOKEN);
         }
-        return Optional.empty();
+        return plan.choice().globalForSilence() ? Optional.of(WAIT) : Optional.empty();
     }
 }

@@ -77,7 +77,7 @@ public record CheckedRun(RunSeries series, List<ReloadEvent> check, Assessment n
     public List<ReloadChoice> choices(NextStep.Kind kind, Pace pace) {
         return Adviser.possible(now, series).stream()
                 .filter(step -> step.kind() == kind)
-                .map(step -> ChoiceBuilder.of(step, pace))
+                .map(step -> ChoiceBuilder.of(step, pace, now))
                 .toList();
     }
 

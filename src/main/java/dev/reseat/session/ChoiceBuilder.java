@@ -39,7 +39,15 @@ public final class ChoiceBuilder {
         return new ReloadChoice(change, ReloadScope.LOCAL, USUAL_PACE);
     }
 
-    /// Returns the choice that takes a step after a run.
+    /// Returns the choice to plan for a step. A step that is global for want of nodes counts like a reload without a named scope.
+    public static ReloadChoice of(FollowUp step, Pace pace, Assessment now) {
+        ReloadChoice choice = of(step, pace);
+        return step instanceof NextStep reload && Scope.isGlobalForWantOfNodes(reload, now)
+                ? Scope.byDefault(choice, now)
+                : choice;
+    }
+
+    /// Returns the mounts, nodes and version of a step after a run.
     public static ReloadChoice of(FollowUp step, Pace pace) {
         return switch (step) {
             case NextStep reload -> ofStep(reload, pace);

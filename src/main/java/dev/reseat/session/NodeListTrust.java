@@ -61,7 +61,7 @@ final class NodeListTrust {
                 !now.unlisted().isEmpty()
                         || nodes.stream().anyMatch(n -> n.absent() && !n.seal().closed());
         boolean mayLackNodes = now.traits().offersNodeByNode() && now.raft().known().isEmpty();
-        if (!seemsStopped && !mayLackNodes && !new RunningNodes(now).anyStandbySilent()) {
+        if (!seemsStopped && !mayLackNodes && !new RunningNodes(now).anyStandbyWithoutOwnAnswer()) {
             return Optional.empty();
         }
         return now.active().filter(n -> n.failure().isEmpty() && n.way() == Node.Way.OWN);
@@ -123,7 +123,7 @@ final class NodeListTrust {
                                 .formatted(
                                         l.node(),
                                         l.stamp() == null ? "may have" : "has",
-                                        new RunningNodes(now).anyStandbySilent()
+                                        new RunningNodes(now).anyStandbyWithoutOwnAnswer()
                                                 ? "its standbys may not be ready"
                                                 : "its list may lack standbys that run",
                                         Math.max(1, l.longestWait().toSeconds())));

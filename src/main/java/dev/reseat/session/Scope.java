@@ -36,11 +36,19 @@ public enum Scope {
         if (!named.isEmpty()) {
             return named.size() == 1 ? THIS_NODE : NODE_BY_NODE;
         }
-        if (new RunningNodes(now.snapshot()).takeTurns()
-                && (version != null || hasExternal(target, now))) {
+        if (new RunningNodes(now.snapshot()).takeTurns() && startsExternal(target, version, now)) {
             return NODE_BY_NODE;
         }
         return GLOBAL.offeredBy(now.snapshot().traits()) ? GLOBAL : THIS_NODE;
+    }
+
+    /// Completes a choice whose scope is the [#usual] one. If only silent standbys have made that global, its plan will say so.
+    public static ReloadChoice byDefault(ReloadChoice choice, Assessment now) {
+        boolean forSilence =
+                choice.scope() == ReloadScope.GLOBAL
+                        && startsExternal(choice.target(), choice.version(), now)
+                        && new RunningNodes(now.snapshot()).takeTurnsButForSilence();
+        return choice.withGlobalForSilence(forSilence);
     }
 
     /// Returns true if a reload may go node by node, so that its scope and nodes depend on a whole list of nodes. See
@@ -63,7 +71,7 @@ public enum Scope {
         // Right after a failover, all standbys may forward as if they ran no plugins.
         return now.snapshot().traits().byVersion().standbysCanCrash()
                 && !now.snapshot().onlyGlobal()
-                && (version != null || hasExternal(target, now));
+                && startsExternal(target, version, now);
     }
 
     /// Returns true if a step is global only because the nodes can't take turns now. After a failover, that may change in seconds.
@@ -72,6 +80,11 @@ public enum Scope {
         return step.scope() == ReloadScope.GLOBAL
                 && mayGoNodeByNode(now, mounts, step.version(), Optional.empty(), 0)
                 && usual(now, mounts, step.version(), List.of()) == GLOBAL;
+    }
+
+    private static boolean startsExternal(
+            ReloadTarget target, @Nullable String version, Assessment now) {
+        return version != null || hasExternal(target, now);
     }
 
     private static boolean hasExternal(ReloadTarget target, Assessment now) {

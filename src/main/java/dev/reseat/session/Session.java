@@ -300,7 +300,7 @@ public final class Session {
         if (doubt.isPresent()) {
             waiting.accept(doubt.get());
             shared.runs().pause(nodeList.remaining(now));
-            if (new RunningNodes(now).anyStandbySilent()) {
+            if (new RunningNodes(now).anyStandbyWithoutOwnAnswer()) {
                 // The standbys' last answers would outlast the wait.
                 connection.cluster().clearCaches();
             }
@@ -730,7 +730,7 @@ public final class Session {
         return new StepPlanner() {
             @Override
             public ReloadPlan plan(FollowUp step) {
-                ReloadChoice choice = ChoiceBuilder.of(step, ChoiceBuilder.USUAL_PACE);
+                ReloadChoice choice = ChoiceBuilder.of(step, ChoiceBuilder.USUAL_PACE, now);
                 ReloadPlan draft = draft(now, choice, known(choice), readOnly);
                 Optional<KnownStarts> answered = asks ? ask(draft, now) : Optional.empty();
                 answered.ifPresent(starts -> answers.keep(choice, starts));

@@ -99,6 +99,15 @@ class StoredJsonTest {
     }
 
     @Test
+    void aScopeThatSilenceHasMadeGlobalIsKeptAndOtherwiseOmitted() {
+        ReloadPlan p = Samples.plan();
+        ReloadChoice choice = p.choice().withGlobalForSilence(true);
+        ReloadPlan plan = Plans.with(p, choice, p.mounts(), p.steps(), p.interrupted(), p.checks());
+        assertEquals(choice, StoredJson.plan(StoredJson.of(plan)).choice());
+        assertFalse(StoredJson.of(p).contains("globalForSilence"));
+    }
+
+    @Test
     void neighborsWhoseStartFailedAreKept() {
         MountLocation mount = new MountLocation(Namespace.ROOT, MountPath.secret("far"));
         List<ReloadEvent.DownMount> halfStarted =

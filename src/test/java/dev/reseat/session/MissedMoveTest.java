@@ -39,7 +39,9 @@ class MissedMoveTest {
                         .toList();
         List<ExternalMounts.Host> hosts =
                 Example.threeNodes().stream()
-                        .map(node -> new ExternalMounts.Host(node.name(), node.asked(), "", true))
+                        .map(node ->
+                                new ExternalMounts.Host(
+                                        node.name(), node.asked(), "", ExternalMounts.Reply.OWN))
                         .toList();
         MissedMoves moves =
                 new MissedMoves(

@@ -88,7 +88,7 @@ record PrintedCommand(
                         .map(name -> Scope.valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_')))
                         .findFirst()
                         .orElseGet(() -> Scope.usual(session.newest(), target, version, nodes));
-        return Optional.of(
+        ReloadChoice choice =
                 new ReloadChoice(
                         target,
                         scope.field(),
@@ -96,7 +96,9 @@ record PrintedCommand(
                         scope.nodes(nodes, now),
                         version,
                         version != null,
-                        ReloadChoice.Pinning.KEEP));
+                        ReloadChoice.Pinning.KEEP);
+        return Optional.of(
+                arguments.contains("--scope") ? choice : Scope.byDefault(choice, session.newest()));
     }
 
     private List<String> values(String option) {

@@ -93,7 +93,10 @@ class UsualScopeTest {
                         Set.of(),
                         List.of(
                                 new ExternalMounts.Host(
-                                        "bao-2", Example.address("bao-2"), "it forwards", false)));
+                                        "bao-2",
+                                        Example.address("bao-2"),
+                                        "it forwards",
+                                        ExternalMounts.Reply.NOT_OWN)));
         Map<String, ClusterSnapshot> reasons =
                 Map.of(
                         "sys/ha-status",

@@ -10,6 +10,7 @@ import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.ExternalMounts.Host;
+import dev.reseat.vault.snapshot.ExternalMounts.Reply;
 import dev.reseat.vault.snapshot.ExternalMounts.Row;
 import dev.reseat.vault.snapshot.MissedMoves;
 import dev.reseat.vault.snapshot.Node;
@@ -41,7 +42,9 @@ public final class ExternalMountsReader {
     private final Set<String> gaps = new ConcurrentSkipListSet<>();
     private final Map<String, String> nodeByGap = new ConcurrentHashMap<>();
     private final Set<String> forbidden = ConcurrentHashMap.newKeySet();
-    private final Set<NodeAddress> silent = ConcurrentHashMap.newKeySet();
+
+    /// The nodes that have given no answer of their own, and aren't asked again. Silence outweighs any other reply.
+    private final Map<NodeAddress, Reply> skipped = new ConcurrentHashMap<>();
 
     /// The first reason why a list of a node is missing, by its address.
     private final Map<NodeAddress, String> unlisted = new ConcurrentHashMap<>();
@@ -144,7 +147,7 @@ public final class ExternalMountsReader {
                         .toList();
         Function<Place, List<Row>> read =
                 place -> {
-                    if (silent.contains(place.node().asked())) {
+                    if (skipped.containsKey(place.node().asked())) {
                         return List.of();
                     }
                     return tables.apply(place).stream().flatMap(t -> rows(place, t)).toList();
@@ -180,11 +183,12 @@ public final class ExternalMountsReader {
                                 n.name(),
                                 n.asked(),
                                 unlisted.getOrDefault(n.asked(), ""),
-                                !silent.contains(n.asked()))));
+                                skipped.getOrDefault(n.asked(), Reply.OWN))));
         for (Node n : nodes.known().orElse(List.of())) {
             if (own() && !n.absent()) {
                 n.failure()
-                        .ifPresent(why -> hosts.add(new Host(n.name(), null, why.brief(), false)));
+                        .ifPresent(why ->
+                                hosts.add(new Host(n.name(), null, why.brief(), Reply.NOT_OWN)));
             }
         }
         return hosts;
@@ -264,19 +268,22 @@ public final class ExternalMountsReader {
             case VaultFailure.Standby s when own() && !s.hint().isEmpty() -> {
                 // It runs no plugins now, so a reload misses nothing there.
                 // But it may have failed to start them.
-                silent.add(node);
+                skipped.putIfAbsent(node, Reply.NOT_OWN);
                 unlisted.putIfAbsent(
                         node, "the node forwards requests instead of answering for itself");
             }
-            case VaultFailure.Unreachable _,
-                    VaultFailure.TimedOut _,
-                    VaultFailure.Untrusted _,
+            case VaultFailure.Unreachable _, VaultFailure.TimedOut _ -> {
+                skipped.put(node, Reply.SILENCE);
+                unlisted.putIfAbsent(node, why.brief());
+                unread(place.node(), why);
+            }
+            case VaultFailure.Untrusted _,
                     VaultFailure.TlsFailed _,
                     VaultFailure.TokenRefused _,
                     VaultFailure.NotAccepted _,
                     VaultFailure.TokenWithheld _,
                     VaultFailure.RateLimited _ -> {
-                silent.add(node);
+                skipped.putIfAbsent(node, Reply.NOT_OWN);
                 unlisted.putIfAbsent(node, why.brief());
                 unread(place.node(), why);
             }

@@ -102,7 +102,8 @@ public final class LatestMounts {
                         null,
                         false,
                         choice.pinning(),
-                        choice.earlier())
+                        choice.earlier(),
+                        choice.globalForSilence())
                 : choice;
     }
 

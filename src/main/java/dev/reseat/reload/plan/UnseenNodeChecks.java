@@ -4,6 +4,7 @@ import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RiskKind;
+import dev.reseat.reload.RunningNodes;
 import dev.reseat.reload.UnseenCure;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.answer.Part;
@@ -28,6 +29,9 @@ record UnseenNodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
             return;
         }
         unseen();
+        if (plan.choice().globalForSilence()) {
+            silent();
+        }
         if (!plan.origin().unlisted().isEmpty()) {
             add(
                     List.of(),
@@ -108,6 +112,22 @@ record UnseenNodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
                     "Reseat can’t check %s, which this plan doesn’t reload."
                             .formatted(Plurals.some(beside)));
         }
+    }
+
+    /// Keeps a global reload that nobody has asked for from going out unnoticed, even if the standbys answer again by now.
+    private void silent() {
+        List<String> names =
+                new RunningNodes(snapshot).silentStandbys().stream().map(Node::name).toList();
+        if (names.isEmpty()) {
+            add(
+                    names,
+                    "This reload is global only because a standby gave no answer a moment ago. Plan again to go node by node.");
+            return;
+        }
+        add(
+                names,
+                "Reseat gets no answer from %s, which may still be starting plugins. So this reload is global, and Reseat may miss a failure there. %s A new plan then goes node by node."
+                        .formatted(Plurals.some(names), UnseenCure.WAIT));
     }
 
     private void add(List<String> nodes, String text) {

@@ -58,8 +58,17 @@ public record ExternalMounts(
     ///
     /// @param asked the address in its rows; null if it wasn't asked
     /// @param unread why rows of it are missing, as a clause; empty if its lists were read
-    /// @param answers false if it gives this token no answer of its own
-    public record Host(String name, @Nullable NodeAddress asked, String unread, boolean answers) {}
+    public record Host(String name, @Nullable NodeAddress asked, String unread, Reply reply) {}
+
+    /// The reaction of a node when this token asks for its mounts.
+    public enum Reply {
+        /// It answers for itself.
+        OWN,
+        /// It forwards or refuses the request, or Reseat can't ask it.
+        NOT_OWN,
+        /// It gives no answer at all. A standby does that while it starts its plugins.
+        SILENCE
+    }
 
     /// One mount at one node.
     ///

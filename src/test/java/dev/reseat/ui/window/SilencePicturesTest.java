@@ -11,6 +11,7 @@ import dev.reseat.fakes.LivingCluster.Program;
 import dev.reseat.fakes.MemoryJournal;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.RecordedCalls;
+import dev.reseat.fakes.Replies;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.execute.Runner;
 import dev.reseat.reload.journal.JournalException;
@@ -85,7 +86,18 @@ class SilencePicturesTest {
     Stream<DynamicTest> questions() {
         Day unseen = Day.of(Example.BAO_2_7, c -> c.hide("bao-2"));
         Day vault = Day.of(Example.VAULT_1_20, _ -> {});
+        Day starting = Day.of(Example.BAO_2_7, _ -> {});
         return Stream.of(
+                picture(
+                        "silence-confirm-starting",
+                        () ->
+                                SampleWindow.staging(
+                                                Replies.silent(
+                                                        starting.cluster().snapshot(), "bao-2"))
+                                        .go(Screen.BOARD),
+                        starting::review,
+                        "Continue without checking bao-2",
+                        "Wait until each standby answers"),
                 picture(
                         "silence-confirm-unseen",
                         unseen::window,

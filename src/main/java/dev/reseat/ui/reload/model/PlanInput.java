@@ -75,7 +75,8 @@ record PlanInput(
         boolean needsAllNodes =
                 change.isEmpty()
                         && Scope.mayGoNodeByNode(now, target, to.version(), scope, nodes.size());
-        ReloadPlan draft = session.draft(now, choice);
+        ReloadPlan draft =
+                session.draft(now, scope.isEmpty() ? Scope.byDefault(choice, now) : choice);
         ReloadPlan plan = needsAllNodes ? session.untilNodesSettle(draft, now) : draft;
         return new Planned(
                 number,

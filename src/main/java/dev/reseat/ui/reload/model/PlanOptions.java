@@ -202,7 +202,7 @@ public final class PlanOptions {
                 new VersionOptions.Wanted(
                         null, choice.version(), choice.byBatch(), choice.pinning()));
         target.set(choice.target() instanceof ReloadTarget.OfPlugin ? BY_PLUGIN : BY_MOUNTS);
-        scope.set(SCOPES.indexOf(Scope.of(choice)));
+        scope.set(choice.globalForSilence() ? USUAL_SCOPE : SCOPES.indexOf(Scope.of(choice)));
         nodes.set(choice.nodes());
     }
 
@@ -243,7 +243,9 @@ public final class PlanOptions {
                         same,
                         choice.version(),
                         choice.byBatch(),
-                        choice.pinning()));
+                        choice.pinning(),
+                        List.of(),
+                        choice.globalForSilence()));
         pace.set(choice.pace());
     }
 
