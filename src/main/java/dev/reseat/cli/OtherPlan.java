@@ -67,7 +67,7 @@ record OtherPlan(Invocation call, ApprovalOptions approval, boolean rehearse, As
         Scope scope = Scope.of(choice);
         if (!choice.nodes().equals(scope.nodes(List.of(), now.snapshot()))) {
             choice.nodes().forEach(node -> command.option("--node", node));
-        } else if (scope == Scope.GLOBAL
+        } else if ((scope == Scope.GLOBAL && !choice.globalForSilence())
                 || scope != Scope.usual(now, choice.target(), choice.version(), List.of())) {
             command.option("--scope", EnumOptions.of(scope));
         }

@@ -248,7 +248,8 @@ public final class Planner {
                 byName.version(),
                 byName.byBatch(),
                 byName.pinning(),
-                byName.earlier());
+                byName.earlier(),
+                byName.globalForSilence());
     }
 
     private PlannedMount planned(

@@ -274,6 +274,8 @@ public final class StrandedMounts {
                         choice.nodes(),
                         versions.iterator().next(),
                         true,
-                        ReloadChoice.Pinning.KEEP));
+                        ReloadChoice.Pinning.KEEP,
+                        List.of(),
+                        choice.globalForSilence()));
     }
 }
