@@ -105,7 +105,9 @@ final class SeededDay {
         this.random = new Random(seed * 7919L + traits.label().hashCode());
         this.trouble = Trouble.values()[seed % Trouble.values().length];
 
-        this.mends = random.nextBoolean();
+        // The second incident needs a repair that fails too, on a standby that stays up.
+        boolean second = trouble == Trouble.SECOND_INCIDENT;
+        this.mends = random.nextBoolean() && !second;
         this.standby = NODES.get(1 + random.nextInt(2));
         this.program =
                 List.of(Program.WORKS, Program.MISSING, Program.FAILS_TO_INITIALIZE)
@@ -118,7 +120,7 @@ final class SeededDay {
                         .listingEachNode()
                         .datingNodes()
                         .reporting();
-        if (trouble == Trouble.SECOND_INCIDENT) {
+        if (second) {
             cluster.tellingCauses();
         }
         if (!List.of(
@@ -137,7 +139,7 @@ final class SeededDay {
         if (random.nextInt(4) > 0) {
             cluster.showPrograms();
         }
-        boolean crashes = traits.standbysCanCrash() && random.nextInt(3) > 0;
+        boolean crashes = traits.standbysCanCrash() && random.nextInt(3) > 0 && !second;
         if (crashes) {
             cluster.crashStandbys();
             cluster.clientsWrite(true);

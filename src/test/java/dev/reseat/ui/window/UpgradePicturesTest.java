@@ -48,6 +48,20 @@ class UpgradePicturesTest {
                         "may stay down",
                         "Reload anyway"),
                 picture(
+                        "upgrade-connection",
+                        () ->
+                                window(cluster -> {
+                                    cluster.putFile(Plans.OLD);
+                                    cluster.addConnection("main", Plans.OLD);
+                                    cluster.putFile(Plans.NEW);
+                                }),
+                        w ->
+                                w.model
+                                        .detailsHistory()
+                                        .open(new DetailsTarget.OfMount(LivingCluster.ENGINE)),
+                        "Its connection main may not open again",
+                        "Move 1 connection to v2.0.0…"),
+                picture(
                         "upgrade-active-first",
                         () -> window(cluster -> cluster.loseOldProgram("bao-0", "bao-1", "bao-2")),
                         w -> {
