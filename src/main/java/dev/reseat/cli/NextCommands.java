@@ -56,7 +56,7 @@ record NextCommands(
         Optional<OtherNodeAddress> detour,
         BiConsumer<ShellCommand, Namespace> aimAt) {
 
-    /// Limits the mounts of a command that no run has chosen. The next `status` names the others.
+    /// Limits the mounts of a reload that no run has chosen. The next `status` names the others. A move has to be whole.
     private static final int LISTED = 50;
 
     /// @param overrides true if the command is refused until the user adds an option, which a blind copy must not have
@@ -365,7 +365,7 @@ record NextCommands(
         }
         ShellCommand command = call.command("reload");
         step.mounts().stream()
-                .limit(afterRun ? Long.MAX_VALUE : LISTED)
+                .limit(afterRun || step.version() != null ? Long.MAX_VALUE : LISTED)
                 .forEach(m -> command.option("--mount", m));
         command.option("--to", step.version());
         List<PlannedNode> nodes = nodes(step);

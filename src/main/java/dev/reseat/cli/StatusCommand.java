@@ -1,6 +1,7 @@
 package dev.reseat.cli;
 
 import dev.reseat.cli.Output.Tone;
+import dev.reseat.reload.advice.NextStep;
 import dev.reseat.session.ExitCode;
 import dev.reseat.session.Health;
 import dev.reseat.session.Session;
@@ -67,7 +68,19 @@ final class StatusCommand extends Subcommand {
         boolean elsewhere = new NamespaceReport(call, where, session.connection()).print(now);
         health.writeWarning().ifPresent(warning -> out.say(Tone.WARNING, warning));
         List<Health.Concern> concerns = health.concerns();
-        out.say(concerns.isEmpty() ? Tone.GOOD : Tone.WARNING, summary(now, concerns, elsewhere));
+        boolean repairing =
+                out.document()
+                        .path("next")
+                        .valueStream()
+                        .anyMatch(next ->
+                                text(next, "kind").equals(NextStep.Kind.FINISH_REPAIR.name()));
+        if (concerns.isEmpty() && repairing) {
+            out.say(Tone.WARNING, "Nothing is down, but a repair isn’t finished.");
+        } else {
+            out.say(
+                    concerns.isEmpty() ? Tone.GOOD : Tone.WARNING,
+                    summary(now, concerns, elsewhere));
+        }
         return out.end(
                 "reseat-status/1",
                 check && !concerns.isEmpty() ? ExitCode.ATTENTION : ExitCode.DONE);

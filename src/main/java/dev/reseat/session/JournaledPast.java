@@ -8,26 +8,29 @@ import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.journal.TouchedItem;
 import dev.reseat.reload.state.ReloadRun;
-import dev.reseat.vault.address.Site;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.Node;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Answers the adviser from the journal, for one reading of the cluster. A journal that can't be read tells nothing, because the
 /// reading and each plan report that. Not thread-safe. All methods block.
 final class JournaledPast implements PastRuns {
-    /// Limits the runs that are searched for the builds of a mount, or for a repair.
+    /// Limits the runs that are searched for the builds of a mount, or for a repair at a node.
     private static final int RUNS = 20;
 
     private final Session session;
@@ -35,6 +38,7 @@ final class JournaledPast implements PastRuns {
     private final Assessment now;
     private final boolean addressNamed;
     private final Map<RunId, List<ReloadRun>> read = new HashMap<>();
+    private @Nullable Map<MountLocation, Set<String>> revived;
 
     /// @param addressNamed as in [Session#mayFollow]
     JournaledPast(Session session, Runs runs, Assessment now, boolean addressNamed) {
@@ -93,29 +97,43 @@ final class JournaledPast implements PastRuns {
 
     @Override
     public Map<MountLocation, Set<String>> revived() {
-        Instant since = now.snapshot().begunAt().minus(FailedReload.RECENT);
+        if (revived == null) {
+            // Where a reload spreads, such a repair is a good run, and the memory skips those.
+            Ledger ledger =
+                    now.snapshot().traits().hazards().localSpreads() ? newestRuns() : memory();
+            revived = ledger.revivedSince(now.snapshot().begunAt().minus(FailedReload.RECENT));
+        }
+        return revived;
+    }
+
+    private Ledger newestRuns() {
         RunHistory history = runs.history().orElse(null);
-        if (history == null || !now.snapshot().traits().hazards().localSpreads()) {
-            return memory().revivedSince(since);
+        if (history == null) {
+            return memory();
         }
-        // On these servers such a repair is a good run, and the memory skips those.
+        Connection on = session.connection();
+        Instant since = now.snapshot().begunAt().minus(FailedReload.RECENT);
+        Set<Journal.Summary> rows = new LinkedHashSet<>();
         try {
-            Site site = session.connection().site(now.snapshot());
-            return Ledger.of(
-                            history.recent(RUNS).reversed().stream()
-                                    .filter(row -> row.begunAt().isAfter(since))
-                                    .flatMap(row -> read(row, history))
-                                    .filter(run ->
-                                            run.verdict().isPresent()
-                                                    && run.plan()
-                                                            .origin()
-                                                            .site()
-                                                            .isSameCluster(site))
-                                    .toArray(ReloadRun[]::new))
-                    .revivedSince(since);
+            for (Node node : now.snapshot().nodes().known().orElse(List.of())) {
+                rows.addAll(
+                        history.touching(
+                                        TouchedItem.node(on.address().value(), node.asked())
+                                                .in(on.where().context()),
+                                        on.site(),
+                                        RUNS)
+                                .reversed());
+            }
         } catch (JournalException _) {
-            return Map.of();
+            return Ledger.of();
         }
+        return Ledger.of(
+                rows.stream()
+                        .filter(row -> row.begunAt().isAfter(since))
+                        .sorted(Comparator.comparing(Journal.Summary::begunAt))
+                        .flatMap(row -> read(row, history))
+                        .filter(run -> run.verdict().isPresent())
+                        .toArray(ReloadRun[]::new));
     }
 
     private Stream<ReloadRun> read(Journal.Summary row, RunHistory history) {

@@ -133,10 +133,12 @@ class OnlyWhatIsKnownTest {
 
     @Test
     void aRepairAfterRestartsEndsWithOneReloadOfAllNodesAfterTheStepDown() throws Exception {
-        AdvisedCluster site = new AdvisedCluster(Example.BAO_2_6, 1);
+        AdvisedCluster site = new AdvisedCluster(Example.BAO_2_6, 2);
         site.cluster.handOver();
-        site.cluster.loseOldProgram(ALL);
-        site.cluster.registerAll();
+        site.cluster.putFile(NEW);
+        site.cluster.unregister(NEW);
+        Stream.of(ALL).forEach(site.cluster::bringBack);
+        site.cluster.putFile(OLD);
         Stream.of("bao-1", "bao-2").forEach(site.cluster::bringBack);
         for (Kind next : List.of(Kind.HEAL, Kind.STEP_DOWN)) {
             assertEquals(next, site.recommended().kind());
@@ -145,9 +147,18 @@ class OnlyWhatIsKnownTest {
 
         assertEquals(List.of(), site.concerns());
         assertEquals(Kind.FINISH_REPAIR, site.recommended().kind());
-        assertEquals(3, site.send(site.plan(site.recommended())).nodes().size());
+        ReloadPlan last = site.send(site.plan(site.recommended())).plan();
+        assertEquals(3, last.nodes().size());
+        assertEquals(
+                2, last.mounts().size(), "also the mount that only the step-down has brought back");
         Session session = site.session();
         assertEquals(List.of(), session.advice(session.read(), true));
+
+        site.cluster.putFile(NEW, "bao-2");
+        site.cluster.bringBack("bao-2");
+        assertTrue(
+                kinds(site.advice().first()).contains(ManualStep.Kind.RELOAD_ALL_NODES),
+                "a later restart needs its own reload");
     }
 
     @Test

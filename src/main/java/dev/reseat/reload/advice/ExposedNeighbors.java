@@ -8,6 +8,7 @@ import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.StepFacts.FormerError;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.MountLocation;
@@ -49,7 +50,7 @@ public record ExposedNeighbors(Set<MountLocation> mounts, Set<MountLocation> bes
                 PlannedMount mount = at.mount();
                 NodeAddress node = standbysRun ? at.node().asked() : null;
                 CellState state = at.cell().state();
-                if (neverStarted(run, at)) {
+                if (neverStarted(run, at) || hasMigrated(run, at, now)) {
                     continue;
                 }
                 boolean bad =
@@ -108,6 +109,19 @@ public record ExposedNeighbors(Set<MountLocation> mounts, Set<MountLocation> bes
         return state.bad()
                 ? Optional.of(state.detail())
                 : run.errorBeforeFailover(at.place()).map(FormerError::words);
+    }
+
+    /// A standby that has refused a migration has no fault left, once the active node has done that.
+    private static boolean hasMigrated(ReloadRun run, ReloadRun.Placed at, Assessment now) {
+        ReloadPlan plan = run.plan();
+        return at.cell().state().bad()
+                && run.touched(at.place())
+                && run.answer(run.stepOf(at.place())).orElse(null) instanceof Answer.Failed failed
+                && failed.redirected()
+                && now.failures().writing().stream()
+                        .anyMatch(w ->
+                                w.build().equals(ReloadPlan.starts(plan.choice(), at.mount()))
+                                        && w.migrated().contains(plan.locate(at.mount())));
     }
 
     /// A standby that reports that it couldn't start a program has no such process, whatever its replicated list says.

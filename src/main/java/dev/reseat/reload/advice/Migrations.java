@@ -3,6 +3,7 @@ package dev.reseat.reload.advice;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;
+import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.ReloadResults;
 import dev.reseat.vault.answer.Answer;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Remembers the builds that write as they start, and the repairs after which standbys may have missed that write.
 final class Migrations {
@@ -56,6 +58,7 @@ final class Migrations {
                 run.placedCells()
                         .filter(p -> p.node().role() == NodeRole.ACTIVE && run.touched(p.place()))
                         .toList();
+        String repairedAt = null;
         for (ReloadRun.Placed p : atActive) {
             MountLocation mount = plan.locate(p.mount());
             Set<String> nodes = succeeded.getOrDefault(mount, Set.of());
@@ -65,9 +68,13 @@ final class Migrations {
             boolean wasDown = p.cell().probeBefore() instanceof Probe.Down down && down.noBackend();
             if (wasDown && plan.traits().hazards().standbyReloadsActive()) {
                 revived.put(mount, new Revival(ended, new HashSet<>()));
+                repairedAt = p.node().name();
             } else if (wasDown && migrates) {
                 revived.put(mount, new Revival(ended, new HashSet<>(nodes)));
             }
+        }
+        if (repairedAt != null) {
+            addLeftDown(run, repairedAt, ended);
         }
         for (Step step : plan.steps()) {
             if (run.answer(step.number()).orElse(null) instanceof Answer.Failed failed
@@ -79,6 +86,23 @@ final class Migrations {
                                         .remove(plan.locate(m)));
             }
         }
+    }
+
+    /// A repair stops at the first mount that can't save. The step-down then brings the others back, without a reload.
+    private void addLeftDown(ReloadRun run, String active, Instant ended) {
+        Stream<MountLocation> down =
+                Damage.of(run).places().stream()
+                        .filter(p -> p.node().equals(active) && Probe.Down.noBackend(p.words()))
+                        .map(Damage.Place::mount);
+        Stream<MountLocation> unsent =
+                run.placedCells()
+                        .filter(p ->
+                                p.node().name().equals(active)
+                                        && !run.touched(p.place())
+                                        && p.mount().ran().isEmpty())
+                        .map(p -> run.plan().locate(p.mount()));
+        Stream.concat(down, unsent)
+                .forEach(mount -> revived.put(mount, new Revival(ended, new HashSet<>())));
     }
 
     /// Returns true if a good reload of a mount could change anything here.

@@ -25,6 +25,7 @@ import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeReports;
 import dev.reseat.vault.snapshot.SharedFiles;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -148,7 +149,7 @@ record ManualSteps(Situation s) {
             }
         }
         steps.add(new ManualStep(Kind.RESTART_SERVER, text).on(standbys));
-        if (s.traits().hazards().standbyReloadsActive() && !repairsActiveNode()) {
+        if (s.traits().hazards().standbyReloadsActive() && !reloadFollows(standbys)) {
             steps.add(
                     new ManualStep(
                             Kind.RELOAD_ALL_NODES,
@@ -157,13 +158,20 @@ record ManualSteps(Situation s) {
         return steps;
     }
 
-    /// Only such a repair leaves a run in the history, by which the adviser can recommend its last reload later.
-    private boolean repairsActiveNode() {
+    /// Returns true if the adviser will recommend that reload later. Only a repair of the active node leaves a run that tells it to.
+    private boolean reloadFollows(List<String> standbys) {
         Optional<Node> active = s.now().snapshot().active();
-        Set<MountLocation> revived = s.past().revived().keySet();
-        return s.mounts().stream()
-                .anyMatch(a ->
-                        active.filter(a::downAt).isPresent() || revived.contains(a.location()));
+        Map<MountLocation, Set<String>> revived = s.past().revived();
+        List<Assessed> mounts =
+                s.mounts().stream().filter(a -> a.down() || !a.missedBy().isEmpty()).toList();
+        return !mounts.isEmpty()
+                && mounts.stream()
+                        .allMatch(a ->
+                                active.filter(a::downAt).isPresent()
+                                        || Collections.disjoint(
+                                                standbys,
+                                                revived.getOrDefault(
+                                                        a.location(), Set.copyOf(standbys))));
     }
 
     static ManualStep start(List<String> nodes) {

@@ -21,6 +21,7 @@ import dev.reseat.vault.snapshot.SharedFiles;
 import dev.reseat.vault.traits.ServerTraits.Standbys;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,7 +35,7 @@ import java.util.stream.Stream;
 /// Proposes steps by the state of a mount, whoever has caused it. Its rules are in the list of [Adviser].
 final class StateRules {
 
-    /// Limits the mounts whose history is searched for a way back.
+    /// Limits the mounts whose history is searched for a way back. Further ones whose version has left the catalog follow the first.
     private static final int SEARCHED = 50;
 
     private record Way(String version, boolean lastResort) {}
@@ -200,17 +201,24 @@ final class StateRules {
                 s.mounts().stream()
                         .filter(a -> a.down() || a.failed() || a.next() instanceof NextStart.NoRow)
                         .filter(a -> !a.tainted() && !moving.contains(a.mount().path()))
-                        .limit(SEARCHED)
                         .toList();
         // Mounts that have no other way share no step with the rest.
         Map<Way, List<MountPath>> ways = new LinkedHashMap<>();
+        Map<NextStart, Optional<String>> inPlaceOf = new HashMap<>();
+        int searched = 0;
         for (Assessed mount : mounts) {
-            versionFor(mount, s)
-                    .ifPresent(v ->
-                            ways.computeIfAbsent(
-                                            new Way(v, needsAnotherVersion(mount, s.now())),
-                                            _ -> new ArrayList<>())
-                                    .add(mount.mount().path()));
+            Optional<String> version = inPlaceOf.getOrDefault(mount.next(), Optional.empty());
+            if (searched++ < SEARCHED) {
+                version = versionFor(mount, s);
+            }
+            if (mount.next() instanceof NextStart.NoRow) {
+                inPlaceOf.putIfAbsent(mount.next(), version);
+            }
+            version.ifPresent(v ->
+                    ways.computeIfAbsent(
+                                    new Way(v, needsAnotherVersion(mount, s.now())),
+                                    _ -> new ArrayList<>())
+                            .add(mount.mount().path()));
         }
         return s.following(
                 ways.entrySet().stream()
