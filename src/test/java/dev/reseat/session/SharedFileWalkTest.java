@@ -56,27 +56,31 @@ class SharedFileWalkTest {
     private static int walked;
 
     private enum Users {
-        ONE_MOUNT,
-        TWO_MOUNTS,
-        CONNECTION
+        ONE_MOUNT(1),
+        TWO_MOUNTS(2),
+        CONNECTION(0);
+
+        final int mounts;
+
+        Users(int mounts) {
+            this.mounts = mounts;
+        }
     }
 
-    private enum File {
-        OLD_EVERYWHERE(OLD, OLD, OLD),
-        NEW_EVERYWHERE(NEW, NEW, NEW),
-        NEW_ON_ACTIVE(NEW, OLD, OLD),
-        NEW_ON_STANDBY(OLD, OLD, NEW),
-        OLD_ON_ACTIVE(OLD, NEW, NEW),
-        OLD_ON_STANDBY(NEW, NEW, OLD);
+    /// The builds in the file of the active node and of the two standbys.
+    private record File(PluginBuild active, PluginBuild first, PluginBuild second) {
+        static final List<File> ALL =
+                List.of(
+                        new File(OLD, OLD, OLD),
+                        new File(NEW, NEW, NEW),
+                        new File(NEW, OLD, OLD),
+                        new File(OLD, OLD, NEW),
+                        new File(OLD, NEW, NEW),
+                        new File(NEW, NEW, OLD));
 
-        final PluginBuild active;
-        final PluginBuild first;
-        final PluginBuild second;
-
-        File(PluginBuild active, PluginBuild first, PluginBuild second) {
-            this.active = active;
-            this.first = first;
-            this.second = second;
+        @Override
+        public String toString() {
+            return "files " + Stream.of(active, first, second).map(PluginBuild::version).toList();
         }
     }
 
@@ -133,7 +137,7 @@ class SharedFileWalkTest {
     static void walk() throws Exception {
         for (ServerTraits server : List.of(Example.VAULT_1_20, Example.BAO_2_6, Example.BAO_2_7)) {
             for (Users users : Users.values()) {
-                for (File file : File.values()) {
+                for (File file : File.ALL) {
                     walk(server, users, file);
                 }
             }
@@ -171,9 +175,7 @@ class SharedFileWalkTest {
 
         Administrator(State state) throws Exception {
             this.state = state;
-            this.site =
-                    new AdvisedCluster(
-                            state.server(), List.of(1, 2, 0).get(state.users().ordinal()));
+            this.site = new AdvisedCluster(state.server(), state.users().mounts);
             this.cluster = site.cluster;
             cluster.handOver();
             PluginBuild first = state.runs().orElse(state.set());
