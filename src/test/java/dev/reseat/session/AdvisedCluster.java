@@ -16,6 +16,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.SecretValues;
+import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.reload.adviser.MountAdvice;
 import dev.reseat.reload.adviser.NextSteps;
@@ -36,8 +37,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Three fake nodes with a history. Each session is a new command.
-final class AdvisedCluster {
-    final LivingCluster cluster;
+public final class AdvisedCluster {
+    public final LivingCluster cluster;
     private final FakeClock clock = new FakeClock();
     private final List<ReloadRun> runs = new ArrayList<>();
     private final List<Journal.Stored> stored = new ArrayList<>();
@@ -50,13 +51,34 @@ final class AdvisedCluster {
                         .tellingCauses();
     }
 
-    Session session() {
+    /// All nodes of OpenBao 2.6 have lost a file, and each recommended step but the last has been taken.
+    public static AdvisedCluster beforeTheLastReload() throws Exception {
+        AdvisedCluster site = new AdvisedCluster(Example.BAO_2_6, 2);
+        site.cluster.handOver();
+        site.cluster.putFile(Plans.NEW);
+        site.cluster.unregister(Plans.NEW);
+        Stream.of("bao-0", "bao-1", "bao-2").forEach(site.cluster::bringBack);
+        site.cluster.putFile(Plans.OLD);
+        Stream.of("bao-1", "bao-2").forEach(site.cluster::bringBack);
+        for (NextStep.Kind next : List.of(NextStep.Kind.HEAL, NextStep.Kind.STEP_DOWN)) {
+            assertEquals(next, site.recommended().kind());
+            site.send(site.plan(site.recommended()));
+        }
+        return site;
+    }
+
+    /// Gives fake runs this cluster's history.
+    public FakeRuns remembering(FakeRuns fake) {
         FakePast history = new FakePast();
         stored.forEach(history::whole);
+        return fake.after(runs).searching(history);
+    }
+
+    Session session() {
         return Session.open(
                 Example.connection(
                         cluster, "prod", Environment.STAGING, Plans.CONNECTION.address()),
-                FakeRuns.willing().after(runs).searching(history).asking(clock),
+                remembering(FakeRuns.willing()).asking(clock),
                 clock::now,
                 (_, _) -> Optional.empty());
     }

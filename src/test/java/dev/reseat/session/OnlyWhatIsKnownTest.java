@@ -133,17 +133,7 @@ class OnlyWhatIsKnownTest {
 
     @Test
     void aRepairAfterRestartsEndsWithOneReloadOfAllNodesAfterTheStepDown() throws Exception {
-        AdvisedCluster site = new AdvisedCluster(Example.BAO_2_6, 2);
-        site.cluster.handOver();
-        site.cluster.putFile(NEW);
-        site.cluster.unregister(NEW);
-        Stream.of(ALL).forEach(site.cluster::bringBack);
-        site.cluster.putFile(OLD);
-        Stream.of("bao-1", "bao-2").forEach(site.cluster::bringBack);
-        for (Kind next : List.of(Kind.HEAL, Kind.STEP_DOWN)) {
-            assertEquals(next, site.recommended().kind());
-            site.send(site.plan(site.recommended()));
-        }
+        AdvisedCluster site = AdvisedCluster.beforeTheLastReload();
 
         assertEquals(List.of(), site.concerns());
         assertEquals(Kind.FINISH_REPAIR, site.recommended().kind());

@@ -6,6 +6,7 @@ import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeClock;
 import dev.reseat.fakes.LivingCluster;
 import dev.reseat.fakes.Plans;
+import dev.reseat.session.AdvisedCluster;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.vault.plugins.MountPath;
@@ -22,8 +23,19 @@ class UpgradePicturesTest {
     private static final DetailsTarget.OfMount DETAILS = new DetailsTarget.OfMount(DOCS);
 
     @TestFactory
-    Stream<DynamicTest> pictures() {
+    Stream<DynamicTest> pictures() throws Exception {
+        AdvisedCluster repaired = AdvisedCluster.beforeTheLastReload();
         return Stream.of(
+                picture(
+                        "upgrade-last-reload",
+                        () -> {
+                            SampleWindow window = SampleWindow.staging(repaired.cluster.snapshot());
+                            repaired.remembering(window.runs);
+                            return window;
+                        },
+                        w -> w.model.detailsHistory().open(DETAILS),
+                        "isn’t finished",
+                        "Reload docs-0/…"),
                 picture(
                         "upgrade-replaced",
                         () -> window(cluster -> cluster.putFile(Plans.NEW)),
