@@ -77,7 +77,8 @@ record PemBlock(String label, String content) {
             boolean begins = line.group(1).equals("BEGIN");
             String label = line.group(2);
             int content = line.end();
-            more = find(line, text, content);
+            // Without a line end, the dashes of a last line include those of the next first line.
+            more = find(line, text, begins ? content : content - 1);
             if (begins) {
                 // The last line may be missing in a copied text.
                 found.add(

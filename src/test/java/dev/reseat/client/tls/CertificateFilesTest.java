@@ -86,6 +86,22 @@ class CertificateFilesTest {
     }
 
     @Test
+    void certificatesThatAreJoinedWithoutALineEndAllCount() throws IOException {
+        TestCertificate other = TestCertificate.selfSigned("other", Days.VALID, "other");
+        OURS.pem(folder.resolve("a"));
+        other.pem(folder.resolve("b"));
+        Path both =
+                Files.writeString(
+                        folder.resolve("both"),
+                        Files.readString(folder.resolve("a")).strip()
+                                + Files.readString(folder.resolve("b")));
+
+        assertEquals(
+                List.of(OURS.certificate(), other.certificate()),
+                Trust.chosen(both).certificates());
+    }
+
+    @Test
     void aFolderCountsWithAllInIt() throws IOException {
         Path deep = Files.createDirectories(folder.resolve("ca/x"));
         OURS.pem(deep.resolve("root.pem"));
