@@ -1,6 +1,7 @@
 package dev.reseat.release;
 
 import dev.reseat.release.ReleaseException.Code;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,13 +13,20 @@ final class ChecksumComparison {
     private final ShippedFile file;
     private final List<ChecksumList> lists;
     private final boolean given;
+    private final List<Path> beside;
     private final List<ChecksumList> used = new ArrayList<>();
 
     /// @param given the lists that the user gave; without any, those beside the file count
     ChecksumComparison(ShippedFile file, List<ChecksumList> given) {
         this.file = file;
         this.given = !given.isEmpty();
-        this.lists = this.given ? given : ChecksumList.beside(file.path());
+        this.beside = this.given ? List.of() : ChecksumList.beside(file.path());
+        this.lists =
+                this.given
+                        ? given
+                        : beside.stream()
+                                .flatMap(list -> ChecksumList.read(list).stream())
+                                .toList();
     }
 
     /// Returns the file's programs. Doesn't open an archive that contradicts its list.
@@ -45,13 +53,24 @@ final class ChecksumComparison {
                         program.confirmed(
                                 program.packed() ? "The archive" : "The file", whole.getFirst()));
             } else {
-                all.add(own.isEmpty() ? program : program.confirmed("The program", own.getFirst()));
+                all.add(
+                        own.isEmpty()
+                                ? unchecked(program)
+                                : program.confirmed("The program", own.getFirst()));
             }
         }
         if (given && used.isEmpty()) {
             throw notListed(lists.getFirst(), file);
         }
         return all;
+    }
+
+    private Program unchecked(Program program) {
+        return beside.stream()
+                .flatMap(list -> ChecksumList.tooLarge(list).stream())
+                .findFirst()
+                .map(program::unchecked)
+                .orElse(program);
     }
 
     /// Returns the lists in which [#programs] has found a matching sum.

@@ -3,11 +3,9 @@ package dev.reseat.release;
 import dev.reseat.text.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,7 +21,7 @@ import java.util.stream.Stream;
 /// A release's list of SHA-256 or SHA-512 sums, as `sha256sum`, BSD's `sha256` or PowerShell's `Get-FileHash` writes it.
 final class ChecksumList {
     /// In bytes; enough for 7,000 files.
-    static final int LARGEST = 1_000_000;
+    private static final int LARGEST = 1_000_000;
 
     /// In digits. Only its length tells the algorithm of a sum.
     private static final int SHA256_LENGTH = 64;
@@ -116,13 +114,19 @@ final class ChecksumList {
         }
     }
 
-    /// Returns true if a file is too large to be read as a list.
-    static boolean tooLarge(Path file) {
-        try {
-            return Files.size(file) > LARGEST;
+    /// Names the limit if a text is too large to be read as a list.
+    static Optional<String> tooLarge(Path file) {
+        try (InputStream in = TextFile.open(file)) {
+            if (Files.size(file) <= LARGEST
+                    || !ANY_SUM.matcher(TextFile.decode(in.readNBytes(LARGEST))).find()) {
+                return Optional.empty();
+            }
         } catch (IOException _) {
-            return false;
+            return Optional.empty();
         }
+        return Optional.of(
+                "%s is larger than %s MB, the limit for a checksum list. Choose a list with only the lines that you need."
+                        .formatted(FileNames.of(file), LARGEST / 1_000_000));
     }
 
     /// A sum without a name is that of the file after which the list is named: `a.zip.sha256`.
@@ -159,21 +163,16 @@ final class ChecksumList {
         }
     }
 
-    /// Reads the lists in a file's folder. A folder that can't be listed has none.
-    static List<ChecksumList> beside(Path file) {
-        List<ChecksumList> all = new ArrayList<>();
-        try (DirectoryStream<Path> folder =
-                Files.newDirectoryStream(
-                        file.toAbsolutePath().resolveSibling("."),
-                        other ->
-                                USUAL_NAME.matcher(FileNames.of(other)).find()
-                                        && Files.isRegularFile(other))) {
-            folder.forEach(other -> read(other).ifPresent(all::add));
-        } catch (IOException | DirectoryIteratorException _) {
+    /// Finds the files in a file's folder that are named like lists. A folder that can't be listed has none.
+    static List<Path> beside(Path file) {
+        try (Stream<Path> folder = Files.list(file.toAbsolutePath().resolveSibling("."))) {
+            return folder.filter(other -> USUAL_NAME.matcher(FileNames.of(other)).find())
+                    .filter(Files::isRegularFile)
+                    .sorted(Comparator.comparing(FileNames::of))
+                    .toList();
+        } catch (IOException | UncheckedIOException _) {
             return List.of();
         }
-        all.sort(Comparator.comparing(ChecksumList::name));
-        return all;
     }
 
     /// Returns true if the list has a sum of the file, and no algorithm contradicts. A file that it doesn't name may have been renamed.

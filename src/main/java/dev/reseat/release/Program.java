@@ -14,7 +14,7 @@ public final class Program {
     private final boolean dynamic;
     private final String builtVersion;
     private final Source source;
-    private final String confirmedBy;
+    private final ProgramCheck compared;
 
     /// @param number its place in the file
     /// @param format of the program; `TEXT` for a line of a list
@@ -22,27 +22,60 @@ public final class Program {
 
     /// @param dynamic true if it needs shared libraries
     /// @param builtVersion from Go's build information; may be empty
-    /// @param confirmedBy a sentence about the list that has its sum; empty if none has
     Program(
             String name,
             String sha256,
             Platform platform,
             boolean dynamic,
             String builtVersion,
+            Source source) {
+        this(
+                name,
+                sha256,
+                platform,
+                dynamic,
+                builtVersion,
+                source,
+                new ProgramCheck(
+                        Code.SUM_UNCHECKED,
+                        "Reseat found no checksum list for it, so the download isn’t checked."));
+    }
+
+    private Program(
+            String name,
+            String sha256,
+            Platform platform,
+            boolean dynamic,
+            String builtVersion,
             Source source,
-            String confirmedBy) {
+            ProgramCheck compared) {
         this.name = name;
         this.sha256 = sha256;
         this.platform = platform;
         this.dynamic = dynamic;
         this.builtVersion = builtVersion;
         this.source = source;
-        this.confirmedBy = confirmedBy;
+        this.compared = compared;
     }
 
     Program confirmed(String file, ChecksumList list) {
-        String sentence = "%s matches its sum in %s.".formatted(file, list.name());
-        return new Program(name, sha256, platform, dynamic, builtVersion, source, sentence);
+        return with(Code.SUM_CONFIRMED, "%s matches its sum in %s.".formatted(file, list.name()));
+    }
+
+    /// @param why sentences about a list that couldn't be used
+    Program unchecked(String why) {
+        return with(Code.SUM_UNCHECKED, "The download isn’t checked. " + why);
+    }
+
+    private Program with(Code code, String text) {
+        return new Program(
+                name,
+                sha256,
+                platform,
+                dynamic,
+                builtVersion,
+                source,
+                new ProgramCheck(code, text));
     }
 
     Source source() {
@@ -142,11 +175,7 @@ public final class Program {
                     Code.PROGRAM_UNREAD,
                     "The sum is from %s. Reseat hasn’t seen the program.".formatted(shippedAs()));
         }
-        return confirmedBy.isEmpty()
-                ? new ProgramCheck(
-                        Code.SUM_UNCHECKED,
-                        "Reseat found no checksum list for it, so the download isn’t checked.")
-                : new ProgramCheck(Code.SUM_CONFIRMED, confirmedBy);
+        return compared;
     }
 
     /// Writes the program as an executable file, whole or not at all. Blocks.

@@ -87,8 +87,7 @@ final class ProgramFinder implements ShippedFile.Visitor {
                         platform,
                         elf.filter(ElfHeader::dynamic).isPresent(),
                         go.version(),
-                        new Program.Source(file, number, format),
-                        ""));
+                        new Program.Source(file, number, format)));
     }
 
     private static Platform platform(FileFormat format) {

@@ -83,8 +83,7 @@ public final class Release {
         return list.lines().stream()
                 .filter(line -> line.sha256() && FileNames.mayBeLinuxProgram(line.file()))
                 .map(line ->
-                        new Program(
-                                line.file(), line.sum(), Platform.UNKNOWN, false, "", source, ""))
+                        new Program(line.file(), line.sum(), Platform.UNKNOWN, false, "", source))
                 .toList();
     }
 
@@ -122,12 +121,10 @@ public final class Release {
     }
 
     private static String noSums(ShippedFile list) {
-        if (list.format() == FileFormat.TEXT && ChecksumList.tooLarge(list.path())) {
-            return "%s is larger than %s MB, the limit for a checksum list. Choose a list with only the lines that you need."
-                    .formatted(list.name(), ChecksumList.LARGEST / 1_000_000);
-        }
-        return "%s is %s, and Reseat finds no list of SHA-256 or SHA-512 sums in it. Choose such a list, or the program or archive alone."
-                .formatted(list.name(), list.format().noun());
+        return ChecksumList.tooLarge(list.path())
+                .orElse(
+                        "%s is %s, and Reseat finds no list of SHA-256 or SHA-512 sums in it. Choose such a list, or the program or archive alone."
+                                .formatted(list.name(), list.format().noun()));
     }
 
     private static ProgramCheck unused(ShippedFile file) {

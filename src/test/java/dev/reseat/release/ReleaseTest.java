@@ -161,10 +161,13 @@ class ReleaseTest {
     }
 
     @Test
-    void aListAboveTheLimitNamesIt() {
+    void aListAboveTheLimitNamesItAlsoBesideTheFile() throws ReleaseException {
         Item list = file("SHA256SUMS", (ARCHIVE.line() + "\n").repeat(12_000));
 
         assertRefused(Code.NOT_LISTED, "larger than 1 MB", ARCHIVE, list);
+        ProgramCheck beside = program(ARCHIVE).checks().getFirst();
+        assertEquals(ProgramCheck.Code.SUM_UNCHECKED, beside.code());
+        assertTrue(beside.text().contains("SHA256SUMS is larger than 1 MB"), beside::text);
     }
 
     private static String sha512(byte[] content) throws NoSuchAlgorithmException {
