@@ -9,6 +9,7 @@ import dev.reseat.ui.table.Facet;
 import dev.reseat.ui.table.TableCells;
 import dev.reseat.ui.table.TableModel;
 import dev.reseat.ui.table.View;
+import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountFilter;
 import dev.reseat.ui.text.NodeNames;
@@ -82,6 +83,7 @@ public final class MountsModel {
                         .uncut(),
                 Column.words("state", "mounts.state", 142, MountRow::state)
                         .cells(TableCells.badge(MountRow::badge))
+                        .uncut(r -> r.badge().map(BadgeText::word).orElse(""))
                         .filtered(MountRow::stateKind, Comparator.naturalOrder())
                         .worded(STATES)
                         .written(MountRow::stateWord),
@@ -112,9 +114,10 @@ public final class MountsModel {
                 Column.code(
                                 "options",
                                 "mounts.options",
-                                160,
+                                100,
                                 (MountRow r) -> SettingsText.options(r.mount()))
-                        .hidden(),
+                        .hidden()
+                        .uncut(),
                 ttl("defaultTtl", "mounts.ttl.default", MountSettings::defaultTtl)
                         .field("default_lease_ttl"),
                 ttl("maxTtl", "mounts.ttl.max", MountSettings::maxTtl).field("max_lease_ttl"),

@@ -19,12 +19,18 @@ final class ColumnWidth {
     /// A column that is usually narrower doesn't shrink for two lines, because it has single words.
     private static final double WORDS = 130;
 
+    /// A column without any text keeps room for its title.
+    private static final double EMPTY = 90;
+
     private ColumnWidth() {}
 
     /// @param usual the width without long texts
     /// @param letters how many letters of a text must be visible
     /// @param tall true if rows have two lines
     static double width(double usual, int letters, boolean tall) {
+        if (letters == 0) {
+            return Math.min(usual, EMPTY);
+        }
         double single = letters * LETTER + PADDING;
         if (!tall || single <= usual) {
             return Math.max(usual, single);

@@ -15,9 +15,15 @@ record DistinctLetters(int all, int most) {
     /// Shorter texts are shown whole. They have room in two lines.
     static final int LONG = 64;
 
+    /// For rows that all lack a text.
+    static final DistinctLetters NONE = new DistinctLetters(0, 0);
+
     /// @param rows the text of each row
     static DistinctLetters of(Collection<String> rows) {
         int[] lengths = rows.stream().mapToInt(String::length).sorted().toArray();
+        if (lengths.length > 0 && lengths[lengths.length - 1] == 0) {
+            return NONE;
+        }
         int most = lengths.length == 0 ? LEAST : lengths[Math.ceilDiv(lengths.length * 9, 10) - 1];
         Set<String> texts = Set.copyOf(rows);
         return new DistinctLetters(of(texts, LONG), of(texts, Math.min(LONG, most)));

@@ -3,6 +3,7 @@ package dev.reseat.ui.table;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ColumnWidthTest {
@@ -25,5 +26,12 @@ class ColumnWidthTest {
     @Test
     void oneHugeTextDoesNotHideTheOtherColumns() {
         assertEquals(480, ColumnWidth.width(190, 1000, true));
+    }
+
+    @Test
+    void aColumnWithoutAnyTextLeavesItsRoomToOthers() {
+        assertEquals(90, ColumnWidth.width(142, DistinctLetters.of(List.of("", "")).all(), false));
+        assertEquals(
+                142, ColumnWidth.width(142, DistinctLetters.of(List.of("", "down")).most(), false));
     }
 }
