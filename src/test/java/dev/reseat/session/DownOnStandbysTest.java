@@ -18,6 +18,9 @@ import dev.reseat.reload.Step;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.adviser.ManualStep.Kind;
 import dev.reseat.reload.adviser.NextSteps.Offer;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.NotReloadedSentences;
+import dev.reseat.ui.reload.plan.PlanSummary;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.List;
@@ -165,5 +168,31 @@ class DownOnStandbysTest {
             site.cluster.bringBack("bao-2");
             assertEquals(NextStep.Kind.HEAL, site.recommended().kind());
         }
+    }
+
+    @Test
+    void theConfirmationNamesTheNodeThatGoesFirst() {
+        assertTrue(
+                PlanSummary.how(downOn(Example.BAO_2_7, ALL).plan(ReloadScope.LOCAL, null, ALL))
+                        .startsWith("One node at a time, bao-1 first."));
+
+        AdvisedCluster site = new AdvisedCluster(Example.BAO_2_7, 2);
+        site.cluster.with(Program.MISSING, ALL).tune("docs-0/", Plans.NEW.version());
+        Stream.of(ALL).forEach(site.cluster::bringBack);
+        String mixed = PlanSummary.how(site.plan(ReloadScope.LOCAL, null, ALL));
+        assertTrue(
+                mixed.startsWith(
+                        "One node at a time, bao-1 first for docs-0/; bao-0 first for docs-1/."),
+                mixed);
+    }
+
+    @Test
+    void aFailureOnTheFirstStandbyNamesTheMountAndTheNodesThatItMissed() throws Exception {
+        AdvisedCluster site = downOn(Example.BAO_2_7, ALL);
+        site.cluster.with(Program.MISSING, ALL);
+        ReloadRun run = site.send(site.plan(ReloadScope.LOCAL, Plans.NEW.version(), ALL));
+
+        assertEquals(
+                List.of("docs-0/ not reloaded on bao-0, bao-2."), NotReloadedSentences.of(run));
     }
 }

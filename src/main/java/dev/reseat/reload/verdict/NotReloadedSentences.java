@@ -5,7 +5,9 @@ import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.text.Plurals;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /// Says which mounts and nodes a run left as they were.
@@ -49,28 +51,32 @@ public final class NotReloadedSentences {
         return lines;
     }
 
-    /// Each batch reaches all nodes before the next, so only one can be unfinished.
+    /// Names the mounts that only some nodes have got. Any node may have been the first.
     private static List<String> ofWalk(ReloadRun run) {
         List<String> lines = new ArrayList<>();
         int nowhere = run.mountsNotTouched();
         if (nowhere > 0) {
             lines.add(Plurals.of(nowhere, "mount") + " not reloaded.");
         }
-        BitSet unfinished = run.mountsTouchedAt(0);
-        List<String> behind =
-                IntStream.range(0, run.nodes().size())
-                        .filter(n -> !run.mountsTouchedAt(n).equals(unfinished))
-                        .mapToObj(n -> run.nodes().get(n).name())
-                        .toList();
-        unfinished.andNot(run.mountsTouchedAt(run.nodes().size() - 1));
-        if (!behind.isEmpty()) {
+        BitSet begun = new BitSet();
+        IntStream.range(0, run.nodes().size()).forEach(n -> begun.or(run.mountsTouchedAt(n)));
+        Map<List<String>, List<String>> behind = new LinkedHashMap<>();
+        for (int n = 0; n < run.nodes().size(); n++) {
+            BitSet touched = run.mountsTouchedAt(n);
             List<String> paths =
-                    unfinished.stream()
+                    begun.stream()
+                            .filter(m -> !touched.get(m))
                             .mapToObj(m -> run.plan().mounts().get(m).path().value())
                             .toList();
-            lines.add(
-                    "%s not reloaded on %s.".formatted(Plurals.some(paths), Plurals.some(behind)));
+            if (!paths.isEmpty()) {
+                behind.computeIfAbsent(paths, _ -> new ArrayList<>())
+                        .add(run.nodes().get(n).name());
+            }
         }
+        behind.forEach((paths, nodes) ->
+                lines.add(
+                        "%s not reloaded on %s."
+                                .formatted(Plurals.some(paths), Plurals.some(nodes))));
         return lines;
     }
 }

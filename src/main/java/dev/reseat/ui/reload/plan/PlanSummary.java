@@ -12,7 +12,11 @@ import dev.reseat.text.Plurals;
 import dev.reseat.ui.reload.model.RunSummary;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.plugins.PluginBuild;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -154,17 +158,41 @@ public final class PlanSummary {
         if (reloads.isEmpty()) {
             return "";
         }
-        List<String> nodes = asked(plan);
-        boolean each = nodes.size() > 1 && plan.choice().nodeByNode();
+        boolean each = asked(plan).size() > 1 && plan.choice().nodeByNode();
         boolean stops =
                 reloads.size() > 1 && (each || reloads.getFirst().role() != Step.Role.CANARY);
         return Stream.of(
                         settings(plan),
-                        each ? Messages.text("reload.how.each", nodes.getFirst()) : "",
+                        each ? Messages.text("reload.how.each", firstNodes(plan, reloads)) : "",
                         order(plan),
                         stops ? Messages.text("reload.how.stops") : "")
                 .filter(s -> !s.isEmpty())
                 .collect(Collectors.joining(" "));
+    }
+
+    /// Names the node that gets each mount's first request: `bao-1 first`. If these differ, it names their mounts too.
+    private static String firstNodes(ReloadPlan plan, List<Step.Reload> reloads) {
+        Set<Integer> seen = new HashSet<>();
+        Map<String, List<String>> mounts = new LinkedHashMap<>();
+        for (Step.Reload reload : reloads) {
+            String node = plan.nodes().get(reload.nodes().getFirst()).name();
+            for (int mount : reload.mounts()) {
+                if (seen.add(mount)) {
+                    mounts.computeIfAbsent(node, _ -> new ArrayList<>())
+                            .add(plan.mounts().get(mount).path().value());
+                }
+            }
+        }
+        if (mounts.size() <= 1) {
+            return Messages.text(
+                    "reload.how.first",
+                    plan.nodes().get(reloads.getFirst().nodes().getFirst()).name());
+        }
+        return mounts.entrySet().stream()
+                .map(at ->
+                        Messages.text(
+                                "reload.how.first.for", at.getKey(), Plurals.some(at.getValue())))
+                .collect(Collectors.joining("; "));
     }
 
     /// Returns true if the confirmation should say [#how], because the rows alone would mislead.
