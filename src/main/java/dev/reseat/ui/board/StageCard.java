@@ -29,7 +29,7 @@ record StageCard(BoardState board, Runnable close, Runnable openResults) {
                 now.word().isEmpty()
                         ? now.why()
                         : Messages.text("board.stage.why", now.word(), now.why());
-        Tone tone = shown.damage().none() && !shown.worse() ? now.tone() : Tone.DANGER;
+        Tone tone = shown.harmed() ? Tone.DANGER : now.tone();
         return Card.banner("board-stage", tone, text).with(actions.toArray(Action[]::new));
     }
 

@@ -6,9 +6,11 @@ import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.RunFailures;
+import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.UnnamedFailure;
 import dev.reseat.reload.verdict.PlainSuccess;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.CellStatus;
@@ -74,6 +76,21 @@ public record RunView(
     /// Returns the badge of its verdict, also if it has none.
     public BadgeText badge() {
         return VerdictBadge.of(run(), plain);
+    }
+
+    /// Returns true if something is down or may have failed, by the run and its latest check. Only a whole check ends a doubt.
+    public boolean harmed() {
+        ReloadRun run = run();
+        Optional<ReloadEvent.CheckedAgain> check = run.checkedAgain();
+        boolean reported =
+                over() && (run.reportedErrors() > 0 || !UnnamedFailure.all(run).isEmpty());
+        boolean failed = run.cells().counts().failed() + run.cells().counts().down() > 0;
+        return !damage.none()
+                || worse
+                || run.outage().isPresent()
+                || !ConnectionResults.of(run).down().isEmpty()
+                || check.map(c -> !c.impaired().isEmpty() || (!c.allWell() && (reported || failed)))
+                        .orElse(reported);
     }
 
     /// Says how the mounts of an ended run are now, without a period.

@@ -98,21 +98,8 @@ final class RunCards {
     }
 
     Card headline() {
-        boolean down =
-                now.known()
-                        && (!damage.none()
-                                || run.outage().isPresent()
-                                || !connections.down().isEmpty()
-                                || now.view().worse()
-                                || failureStands());
+        boolean down = now.known() && now.view().harmed();
         return Card.headline("reload-verdict", down ? Tone.DANGER : Tone.NEUTRAL, title);
-    }
-
-    /// Returns true if a server has reported an error that no mount shows, and no later check has found everything well.
-    private boolean failureStands() {
-        return now.view().over()
-                && run.checkedAgain().filter(ReloadEvent.CheckedAgain::allWell).isEmpty()
-                && (run.reportedErrors() > 0 || !UnnamedFailure.all(run).isEmpty());
     }
 
     /// Returns true if a later check has only found again that it can't tell which mount has failed.
