@@ -21,7 +21,6 @@ import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeNames;
-import dev.reseat.ui.text.Tone;
 import java.util.Optional;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
@@ -40,7 +39,7 @@ public final class ReloadPanelView extends VBox {
 
     private final Label title = PanelWidgets.words("");
     private final Badge badge = new Badge();
-    private final Badge risks = new Badge();
+
     private final StackPane body = new StackPane();
     private final EmptyState empty = new EmptyState(Icon.RELOAD);
     private final ReloadModel model;
@@ -70,11 +69,9 @@ public final class ReloadPanelView extends VBox {
         title.getStyleClass().add("page-title");
         title.setMinWidth(0);
         badge.setId("reload-badge");
-        risks.setId("reload-risk-count");
-        plan.riskCountProperty().subscribe(_ -> showRisks());
+
         empty.show(Messages.text("panel.empty"), Messages.text("panel.empty.advice"));
-        HBox heading =
-                PanelWidgets.row("panel-heading", title, risks, PanelWidgets.space(), badge, clear);
+        HBox heading = PanelWidgets.row("panel-heading", title, PanelWidgets.space(), badge, clear);
         body.getChildren().setAll(empty);
         Visibility.show(clear, false);
         VBox.setVgrow(body, Priority.ALWAYS);
@@ -172,7 +169,7 @@ public final class ReloadPanelView extends VBox {
             }
             shown = node;
             Visibility.show(clear, node.equals(plan));
-            showRisks();
+
             plan.toTop();
         }
     }
@@ -180,12 +177,6 @@ public final class ReloadPanelView extends VBox {
     /// `isFocusWithin` would also count the cursor of a list that lacks the focus.
     private boolean holdsFocus() {
         return getScene() != null && TabStops.holds(this, getScene().getFocusOwner());
-    }
-
-    private void showRisks() {
-        String count = plan.riskCountProperty().get();
-        risks.show(count, Tone.ATTENTION);
-        Visibility.show(risks, shown.equals(plan) && !count.isEmpty());
     }
 
     /// Focuses the button of the plan or run. Waits for a plan that is still being made.

@@ -102,7 +102,7 @@ class CalmPlanTest {
             assertTrue(
                     Gallery.visible(scroll)
                             .noneMatch(n -> n.getStyleClass().contains("scroll-bar")));
-            assertFalse(node(window, "#reload-risk-count").isVisible(), "they are in sight");
+            assertFalse(node(window, "#reload-below").isVisible(), "they are in sight");
         });
     }
 

@@ -131,9 +131,8 @@ class PlanPanelTest {
             window.choose(SampleWindow.THREE).arrange();
             window.laidOut();
             window.laidOut();
-            assertSeenAtOnce(
-                    scene, "#reload-scope-global", "#reload-version", "#reload-risk-count");
-            assertTrue(scene.lookup("#reload-risk-count").isVisible());
+            assertSeenAtOnce(scene, "#reload-scope-global", "#reload-version");
+            assertTrue(scene.lookup("#reload-below").isVisible());
         });
     }
 

@@ -53,8 +53,10 @@ public final class PlanCards {
             return Optional.empty();
         }
         String first = why.isEmpty() ? Messages.text("reload.noStep") : why.getFirst();
+        // Waiting for a new active node is no error.
+        Tone tone = plan.says(Check.Code.NODES_UNSETTLED) ? Tone.NEUTRAL : Tone.DANGER;
         return Optional.of(
-                Card.framed("reload-stops", Tone.DANGER, first)
+                Card.framed("reload-stops", tone, first)
                         .with(lines(why.stream().skip(1).toList(), TextLine::plain)));
     }
 

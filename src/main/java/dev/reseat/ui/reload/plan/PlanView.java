@@ -25,7 +25,6 @@ import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleIntegerProperty;
-import javafx.beans.value.ObservableStringValue;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Bounds;
 import javafx.scene.control.Button;
@@ -51,7 +50,7 @@ public final class PlanView extends VBox {
     private final CardStack risks = new CardStack("reload-part", this::focusButton);
     private final IntegerProperty riskCount = new SimpleIntegerProperty();
     private final BooleanProperty stopped = new SimpleBooleanProperty();
-    private final ObservableStringValue hiddenRisks;
+    private final Label below = PlanOptionsView.note("reload-below");
     private final Label logs = PlanOptionsView.note("reload-logs");
     private final Lazy<PlanDetails> details;
     private final Fold fold;
@@ -86,19 +85,21 @@ public final class PlanView extends VBox {
         VBox body = PanelWidgets.column("reload-body", mounts, options, notices, risks, fold);
         this.scroll = PanelWidgets.scroll(body);
         VBox footer =
-                PanelWidgets.column(
-                        "reload-footer", question, logs, hiddenStop(), reason, rehearse, send);
+                PanelWidgets.column("reload-footer", below, question, logs, reason, rehearse, send);
         model.rehearsal().newestProperty().addListener((_, _, _) -> onRehearsal.run());
         model.logsProperty().subscribe(() -> onRehearsal.run());
         tokenRefused.subscribe(_ -> onRehearsal.run());
         asked.subscribe(_ -> onRehearsal.run());
-        hiddenRisks =
-                Bindings.createStringBinding(
-                        this::countHiddenRisks,
-                        notices.boundsInParentProperty(),
-                        risks.boundsInParentProperty(),
-                        scroll.heightProperty(),
-                        riskCount);
+        below.getStyleClass().add(Tone.ATTENTION.styleClass());
+        below.textProperty()
+                .bind(
+                        Bindings.createStringBinding(
+                                this::hidden,
+                                notices.boundsInParentProperty(),
+                                risks.boundsInParentProperty(),
+                                scroll.heightProperty(),
+                                stopped,
+                                riskCount));
         mounts.maxHeightProperty().bind(heightProperty().multiply(MOUNTS_MOST));
         scroll.setId("reload-scroll");
         // takes what the footer leaves
@@ -110,29 +111,15 @@ public final class PlanView extends VBox {
         getChildren().setAll(scroll, footer);
     }
 
-    /// Says why the button is disabled if a low window hides the reason.
-    private Label hiddenStop() {
-        Label note = PlanOptionsView.note("reload-hidden-stop");
-        note.textProperty()
-                .bind(
-                        Bindings.createStringBinding(
-                                () ->
-                                        stopped.get()
-                                                        && notices.getLayoutY() + 4 * MARGIN
-                                                                > scroll.getHeight()
-                                                ? Messages.text("reload.hiddenStop")
-                                                : "",
-                                stopped,
-                                notices.layoutYProperty(),
-                                scroll.heightProperty()));
-        return note;
-    }
-
-    private String countHiddenRisks() {
+    /// Tells of a stop or of risks that the user must scroll to read. It tops the footer, where it moves no control.
+    private String hidden() {
+        if (stopped.get() && notices.getLayoutY() + 4 * MARGIN > scroll.getHeight()) {
+            return Messages.text("reload.hiddenStop");
+        }
         CardStack last = risks.isVisible() ? risks : notices;
-        boolean hidden =
+        boolean cut =
                 riskCount.get() > 0 && last.getBoundsInParent().getMaxY() > scroll.getHeight();
-        return hidden ? Messages.text("reload.risks", riskCount.get()) : "";
+        return cut ? Messages.text("reload.risks", riskCount.get()) : "";
     }
 
     /// Shows a plan.
@@ -284,11 +271,6 @@ public final class PlanView extends VBox {
                 b.run().run();
             });
         });
-    }
-
-    /// Counts the risks in words if the user must scroll to read them all. Otherwise empty.
-    public ObservableStringValue riskCountProperty() {
-        return hiddenRisks;
     }
 
     /// Scrolls down until the notices are in sight, as far as their beginning stays.

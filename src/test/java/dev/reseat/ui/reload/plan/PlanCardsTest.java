@@ -261,4 +261,16 @@ class PlanCardsTest {
                 texts(PlanCards.passed(plan, said)).stream()
                         .noneMatch(t -> t.contains("starts on")));
     }
+
+    @Test
+    void waitingForANewActiveNodeIsGrayAndAnyOtherStopIsRed() {
+        assertEquals(Tone.NEUTRAL, toneOfStop(Check.Code.NODES_UNSETTLED));
+        assertEquals(Tone.DANGER, toneOfStop(Check.Code.MOUNTS_UNREAD));
+    }
+
+    private static Tone toneOfStop(Check.Code code) {
+        ReloadPlan plan = plan("auth/corp/");
+        List<Check> stop = List.of(new Check(Check.Level.STOP, code, "Not now."));
+        return PlanCards.stops(plan.with(plan.origin(), stop)).orElseThrow().tone();
+    }
 }
