@@ -29,7 +29,7 @@ import java.util.Optional;
 /// @param limits what is special about the connection, such as being read-only
 /// @param lamps one per node, with its name and state as the tooltip
 /// @param nodes the number of nodes, and of those in trouble
-/// @param down how many mounts are down; empty if none is
+/// @param alarm how many mounts are down, or else may not start again; empty if there are none
 /// @param token remaining token lifetime; empty if unknown
 record HeaderFacts(
         String name,
@@ -41,7 +41,7 @@ record HeaderFacts(
         BadgeText product,
         List<BadgeText> lamps,
         String nodes,
-        String down,
+        String alarm,
         Optional<BadgeText> token) {
     private static final Duration SOON = Duration.ofMinutes(10);
 
@@ -68,8 +68,16 @@ record HeaderFacts(
                 product(snapshot.traits()),
                 lamps,
                 nodes.isEmpty() ? "" : count,
-                StatusFacts.down(assessment),
+                alarm(assessment),
                 snapshot.token().known().filter(_ -> !refused).map(t -> token(t, now)));
+    }
+
+    private static String alarm(Assessment assessment) {
+        long endangered =
+                assessment.mounts().stream().filter(Assessment.Assessed::cannotStartAgain).count();
+        return assessment.downEverywhere() > 0 || endangered == 0
+                ? StatusFacts.down(assessment)
+                : Messages.text("shell.cannotStart", endangered);
     }
 
     /// The short text: the number of nodes in trouble, if any.

@@ -8,7 +8,6 @@ import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.refresh.LivePill;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
-import dev.reseat.ui.text.MountFilter;
 import dev.reseat.ui.text.Tone;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -44,7 +43,7 @@ final class HeaderView extends HBox {
     private final Button namespace = new Button();
     private final HBox lamps = new HBox();
     private final Label nodes = new Label();
-    private final Button down = new Button();
+    private final Button alarm = new Button();
     private final HBox nodePart = new HBox();
     private final Badge product = new Badge();
     private final Badge token = new Badge();
@@ -67,9 +66,9 @@ final class HeaderView extends HBox {
     HeaderView(WindowModel model, Node panelButton, Button plan, Popovers popovers) {
         this.model = model;
         this.plan = plan;
-        this.givesWay = List.of(note, product, token, plan, nodes, place, lamps, down);
+        this.givesWay = List.of(note, product, token, plan, nodes, place, lamps, alarm);
         // a hidden part doesn't request a layout itself when its text changes
-        Stream.of(note, place, product, plan, token, nodes, down)
+        Stream.of(note, place, product, plan, token, nodes, alarm)
                 .forEach(words -> words.textProperty().subscribe(this::requestLayout));
         this.live = new LivePill(() -> model.live().togglePause());
         getStyleClass().add("header");
@@ -86,11 +85,11 @@ final class HeaderView extends HBox {
         nodes.setMinWidth(USE_PREF_SIZE);
         lamps.getStyleClass().add("lamps");
         lamps.setMinWidth(USE_PREF_SIZE);
-        down.setId("window-down");
-        down.getStyleClass().setAll("badge", "pill", Tone.DANGER.styleClass());
-        PanelWidgets.explain(down, Messages.text("shell.due.show"));
-        down.setOnAction(_ -> model.showOnBoard(MountFilter.DOWN));
-        nodePart.getChildren().setAll(lamps, nodes, down);
+        alarm.setId("window-down");
+        alarm.getStyleClass().setAll("badge", "pill", Tone.DANGER.styleClass());
+        PanelWidgets.explain(alarm, Messages.text("shell.alarm.show"));
+        alarm.setOnAction(_ -> model.showAlarm());
+        nodePart.getChildren().setAll(lamps, nodes, alarm);
         nodePart.setMinWidth(USE_PREF_SIZE);
         nodePart.setSpacing(7);
         nodePart.setAlignment(javafx.geometry.Pos.CENTER_LEFT);
@@ -222,10 +221,10 @@ final class HeaderView extends HBox {
         boolean others = model.navigation().namespaces().offered();
         namespace.setText(others ? facts.namespace() + " ▾" : facts.namespace());
         namespace.setDisable(!others);
-        // what is down matters more than the nodes, whose lamps stay
-        nodesWhole = facts.down().isEmpty() ? facts.nodes() : "";
-        nodesShort = facts.down().isEmpty() ? facts.nodesShort() : "";
-        down.setText(facts.down());
+        // an alarm matters more than the nodes, whose lamps stay
+        nodesWhole = facts.alarm().isEmpty() ? facts.nodes() : "";
+        nodesShort = facts.alarm().isEmpty() ? facts.nodesShort() : "";
+        alarm.setText(facts.alarm());
         nodes.setText(narrow ? nodesShort : nodesWhole);
         nodes.setAccessibleText(facts.nodes());
         PanelWidgets.explain(
@@ -249,7 +248,7 @@ final class HeaderView extends HBox {
                         Optional.of(facts.note()),
                         Optional.of(facts.product().word()),
                         Optional.of(facts.nodes()),
-                        Optional.of(facts.down()),
+                        Optional.of(facts.alarm()),
                         facts.token().map(BadgeText::word))
                 .flatMap(Optional::stream)
                 .filter(words -> !words.isEmpty())

@@ -12,6 +12,7 @@ import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.vault.plugins.MountPath;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javafx.scene.control.ChoiceBox;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -41,6 +42,7 @@ class UpgradePicturesTest {
                         () -> window(cluster -> cluster.putFile(Plans.NEW)),
                         w -> w.model.detailsHistory().open(DETAILS),
                         "file replaced",
+                        "2 mounts may not start again",
                         "Move 2 mounts to v2.0.0…"),
                 picture(
                         "upgrade-move",
@@ -73,6 +75,23 @@ class UpgradePicturesTest {
                                         .open(new DetailsTarget.OfMount(LivingCluster.ENGINE)),
                         "Its connection main may not open again",
                         "Move 1 connection to v2.0.0…"),
+                picture(
+                        "upgrade-header",
+                        () -> window(cluster -> cluster.putFile(Plans.NEW)),
+                        w -> w.press("#window-down"),
+                        "Move 2 mounts to v2.0.0…"),
+                picture(
+                        "upgrade-standbys-first",
+                        () -> window(cluster -> cluster.loseOldProgram("bao-0", "bao-1", "bao-2")),
+                        w -> {
+                            w.model.detailsHistory().open(DETAILS);
+                            w.press("#details-reload");
+                            ((ChoiceBox<?>) w.laidOut().lookup("#reload-pace"))
+                                    .getSelectionModel()
+                                    .selectLast();
+                            w.press("#reload-review");
+                        },
+                        "bao-1 first"),
                 picture(
                         "upgrade-active-first",
                         () -> window(cluster -> cluster.loseOldProgram("bao-0", "bao-1", "bao-2")),
