@@ -255,6 +255,22 @@ class AdviceWithoutRunTest {
     }
 
     @Test
+    void aReloadThatSetsNoVersionIsNotCalledAMove() throws JournalException {
+        Stream.of(BILLING, CRM).forEach(path -> rig.runs(path, Plans.OLD));
+        rig.record(
+                rig.plan(BILLING, CRM),
+                r ->
+                        r.sent(0)
+                                .done(0)
+                                .seen(0, 0, Plans.NEW)
+                                .stopped(ReloadEvent.Cause.PERSON, "Stopped.")
+                                .closed());
+        rig.runs(BILLING, Plans.NEW);
+
+        assertEquals(List.of("The reload of docs v2.0.0 isn’t finished for crm/."), unfinished());
+    }
+
+    @Test
     void aMoveThatTheUserHasStoppedHasBothStepsAndNoneIsRecommended() throws JournalException {
         stopsAfterTheCanary(ReloadEvent.Cause.PERSON);
 

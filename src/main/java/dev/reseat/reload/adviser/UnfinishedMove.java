@@ -17,9 +17,11 @@ import java.util.Optional;
 /// A move of the last 24 hours that has reached only some of its mounts. These may all look healthy.
 ///
 /// @param run the last one of its series
+/// @param setsVersion false if its runs have only reloaded mounts that were due
 /// @param version the plugin and version that it leads to
 /// @param waiting the mounts that continuing would reload
-public record UnfinishedMove(RunId run, String version, List<MountPath> waiting) {
+public record UnfinishedMove(
+        RunId run, boolean setsVersion, String version, List<MountPath> waiting) {
 
     /// Returns empty if nothing is left to continue, or if somebody has set all moved mounts back.
     static Optional<UnfinishedMove> of(Situation s) {
@@ -38,6 +40,8 @@ public record UnfinishedMove(RunId run, String version, List<MountPath> waiting)
                 .map(then ->
                         new UnfinishedMove(
                                 s.run().plan().id(),
+                                s.series().runs().stream()
+                                        .anyMatch(r -> r.plan().choice().changesVersions()),
                                 then.plugin() + " " + then.expectation().label(),
                                 waiting));
     }
@@ -53,7 +57,12 @@ public record UnfinishedMove(RunId run, String version, List<MountPath> waiting)
     }
 
     public String sentence() {
-        return "The move to %s isn’t finished for %s."
-                .formatted(version, Plurals.some(waiting.stream().map(MountPath::value).toList()));
+        return sentence(Plurals.some(waiting.stream().map(MountPath::value).toList()));
+    }
+
+    /// @param mounts names or counts the waiting ones
+    public String sentence(String mounts) {
+        return "The %s %s isn’t finished for %s."
+                .formatted(setsVersion ? "move to" : "reload of", version, mounts);
     }
 }

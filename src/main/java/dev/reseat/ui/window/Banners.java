@@ -158,11 +158,7 @@ final class Banners {
                     update();
                 };
         // The details name the mounts. Long paths would make the banner cover the screen.
-        String title =
-                Messages.text(
-                        "shell.unfinished",
-                        move.version(),
-                        Plurals.of(move.waiting().size(), "mount"));
+        String title = move.sentence(Plurals.of(move.waiting().size(), "mount"));
         return Card.banner("window-unfinished", Tone.NEUTRAL, title)
                 .with(
                         Action.plain(
