@@ -19,7 +19,10 @@ import dev.reseat.session.Health;
 import dev.reseat.session.Health.Concern;
 import dev.reseat.session.Session;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.signin.Environment;
+import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.traits.Product;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -56,6 +59,14 @@ class LargeSiteTest {
         cluster.one.put(ENTRY, data("\"command\": \"docs\""));
 
         assertEquals(List.of(Concern.FILE_REPLACED), concerns());
+        Assessment now = cluster.read();
+        Plugin running =
+                now.snapshot()
+                        .catalog()
+                        .known()
+                        .flatMap(c -> c.row(PluginType.SECRET, "docs", "v1.0.0"))
+                        .orElseThrow();
+        assertEquals(31, now.files().rivals(running).size(), "each older one may be the way back");
     }
 
     @Test

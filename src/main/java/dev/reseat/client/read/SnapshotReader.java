@@ -201,7 +201,7 @@ public record SnapshotReader(
                         : catalog);
     }
 
-    /// Finds the rows that tell whether a mount or connection can start again: those from its lowest version up, if there are several.
+    /// Finds all versions of the plugins in use that have several. A lower one may share a file too, and be the way back.
     private static Set<Plugin> mayShareFile(ClusterSnapshot snapshot) {
         Set<Plugin> used = new HashSet<>(snapshot.programs());
         for (Mount m : external(snapshot)) {
@@ -224,8 +224,8 @@ public record SnapshotReader(
                 .collect(Collectors.groupingBy(SnapshotReader::entry))
                 .values()
                 .stream()
-                .map(versions -> versions.stream().dropWhile(p -> !used.contains(p)).toList())
-                .filter(fromUsed -> fromUsed.size() > 1)
+                .filter(versions ->
+                        versions.size() > 1 && versions.stream().anyMatch(used::contains))
                 .flatMap(List::stream)
                 .collect(Collectors.toSet());
     }
