@@ -1,11 +1,15 @@
 package dev.reseat.session;
 
+import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.journal.TouchedItem;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.StepState;
 import dev.reseat.reload.verdict.StartResults;
 import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.FailedReloads;
 import dev.reseat.vault.snapshot.FileStart;
@@ -24,7 +28,10 @@ final class FileStarts {
 
     private final Connection connection;
     private final Runs runs;
-    private final Map<RunId, List<FileStart>> read = new HashMap<>();
+    private final Map<RunId, Seen> read = new HashMap<>();
+
+    /// @param changed the builds whose catalog entries a run has registered or removed
+    private record Seen(List<FileStart> starts, List<PluginBuild> changed) {}
 
     FileStarts(Connection connection, Runs runs) {
         this.connection = connection;
@@ -56,7 +63,13 @@ final class FileStarts {
         List<FileStart> found = new ArrayList<>();
         try {
             for (Journal.Summary run : history.touching(item, connection.site(), RUNS)) {
-                starts(run, history).stream()
+                Seen seen = seen(run, history);
+                // A build that returns to the catalog usually comes with its file, so older starts
+                // tell nothing.
+                if (rows.stream().map(Plugin::build).anyMatch(seen.changed()::contains)) {
+                    break;
+                }
+                seen.starts().stream()
                         .filter(s -> s.type() == plugin.type() && s.plugin().equals(plugin.name()))
                         .forEach(found::add);
                 if (rows.stream()
@@ -72,12 +85,20 @@ final class FileStarts {
         return found;
     }
 
-    private List<FileStart> starts(Journal.Summary summary, RunHistory history) {
+    private Seen seen(Journal.Summary summary, RunHistory history) {
         if (!read.containsKey(summary.run())) {
             history.runs(List.of(summary))
                     .filter(run -> run.verdict().isPresent())
-                    .forEach(run -> read.put(summary.run(), StartResults.of(run)));
+                    .forEach(run ->
+                            read.put(summary.run(), new Seen(StartResults.of(run), changed(run))));
         }
-        return read.getOrDefault(summary.run(), List.of());
+        return read.getOrDefault(summary.run(), new Seen(List.of(), List.of()));
+    }
+
+    private static List<PluginBuild> changed(ReloadRun run) {
+        return run.plan().choice().target() instanceof ReloadTarget.CatalogEntry entry
+                        && run.steps().stream().anyMatch(StepState::touched)
+                ? List.of(entry.build())
+                : List.of();
     }
 }

@@ -36,6 +36,7 @@ import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
 import dev.reseat.vault.snapshot.FileStart;
 import dev.reseat.vault.snapshot.SharedFiles;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -131,6 +132,23 @@ class ReplacedFileTest {
     }
 
     @Test
+    void aReloadAsksForTheComparisonAlsoAfterAGoodStart() throws Exception {
+        site.send(site.plan(site.recommended()));
+
+        assertEquals(
+                List.of(ManualStep.Kind.CHECK_FILES), kinds(ManualStep.comparisons(plainReload())));
+    }
+
+    @Test
+    void aStartFromBeforeItsRivalWasRegisteredAgainProvesNothing() throws Exception {
+        site.cluster.putFile(Plans.OLD);
+        site.send(plainReload());
+        site.recordRegistration(Plans.NEW);
+
+        assertEquals(List.of(Concern.FILE_REPLACED), site.concerns());
+    }
+
+    @Test
     void aStartFromBeforeTheRegistrationProvesNothing() throws Exception {
         AdvisedCluster earlier = new AdvisedCluster(Example.BAO_2_7, 1);
         earlier.send(earlier.plan(ReloadScope.LOCAL, null, ALL));
@@ -161,7 +179,7 @@ class ReplacedFileTest {
     }
 
     @Test
-    void theConcernEndsWhenTheHigherVersionFailsOnItsSum() throws Exception {
+    void theConcernRestsWhileAWrongSumOfTheHigherVersionFailsTheCheck() throws Exception {
         AdvisedCluster vault = new AdvisedCluster(Example.VAULT_1_20, 2);
         vault.cluster.putFile(Plans.OLD);
         vault.send(
@@ -176,6 +194,10 @@ class ReplacedFileTest {
                                         Plans.NEW.version())));
         assertFalse(vault.concerns().contains(Concern.FILE_REPLACED));
         assertEquals(List.of(), vault.advice().of(NextStep.Kind.MOVE));
+
+        vault.pass(Duration.ofDays(2));
+        assertTrue(
+                vault.concerns().contains(Concern.FILE_REPLACED), "the file may have come since");
     }
 
     private static ReloadPlan moveOfFirst(AdvisedCluster on, PluginBuild to) {

@@ -56,9 +56,8 @@ public record TouchedItem(
             case ReloadTarget.Rehearsal r -> all.add(plugin(address, r.type(), r.name()));
             case ReloadTarget.Connections c ->
                     all.add(plugin(address, PluginType.DATABASE, c.plugin()));
-            case ReloadTarget.OfMounts _,
-                    ReloadTarget.ActiveNode _,
-                    ReloadTarget.CatalogEntry _ -> {}
+            case ReloadTarget.CatalogEntry e -> all.add(plugin(address, e.type(), e.name()));
+            case ReloadTarget.OfMounts _, ReloadTarget.ActiveNode _ -> {}
         }
         plan.nodes().forEach(n -> all.add(node(address, n.asked())));
         String context = Journal.Where.of(plan).context();

@@ -7,7 +7,6 @@ import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RiskKind;
-import dev.reseat.reload.advice.WayBack;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.Catalog;
@@ -133,7 +132,7 @@ public final class FileChecks {
     /// stops at a wrong one. That is a way back beyond its first node, and a repair, which begins with the mount that has failed.
     static Optional<SharedFiles.Doubt> doubt(
             Assessment now, ReloadPlan plan, Plugin row, PlannedNode node) {
-        if (WayBack.goesBack(plan.choice()) && !node.equals(plan.nodes().getFirst())) {
+        if (plan.choice().goesBack() && !node.equals(plan.nodes().getFirst())) {
             return Optional.empty();
         }
         return now.files()
@@ -202,13 +201,8 @@ public final class FileChecks {
         String text =
                 "%s shares the file %s with %s, so only one of them can start."
                         .formatted(row.fullName(), file, Plurals.some(others));
-        List<String> unseen =
-                starts.stream()
-                        .map(Start::node)
-                        .distinct()
-                        .filter(node -> !files.shown(row, node.name(), node.asked()))
-                        .map(PlannedNode::name)
-                        .toList();
+        // The file may have changed since any start.
+        List<String> unseen = nodes(starts, _ -> true);
         if (unseen.isEmpty()) {
             found.warn(RiskKind.FAILS, Code.SHARED_FILE, text);
         } else {

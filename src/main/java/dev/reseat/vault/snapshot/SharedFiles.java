@@ -128,7 +128,13 @@ public final class SharedFiles {
             return Optional.empty();
         }
         if (!own && !start.ran()) {
-            return guess(row, rows(row).stream().filter(p -> !sameProgram(p, tried)).toList());
+            // The file may have held a third build, or got the missing one since. So only a failure
+            // that still fails the check lifts a doubt.
+            return guess(
+                    row,
+                    rows(row).stream()
+                            .filter(p -> !(stands(start) && sameProgram(p, tried)))
+                            .toList());
         }
         String why =
                 "the file of %s had %s on %s on %s"
@@ -141,6 +147,13 @@ public final class SharedFiles {
                 new Doubt(row, own ? rivals.getFirst() : tried, why, own ? start.mount() : null));
     }
 
+    private boolean stands(FileStart start) {
+        return history.standing().stream()
+                .anyMatch(f ->
+                        f.mount().equals(start.mount())
+                                && f.connection().equals(start.connection()));
+    }
+
     /// @param possible the rows that no start has ruled out, the highest first
     private static Optional<Doubt> guess(Plugin row, List<Plugin> possible) {
         Plugin highest = possible.getFirst();
@@ -151,15 +164,6 @@ public final class SharedFiles {
                 "%s is registered with the file of %s, and Reseat doesn’t know which build that holds"
                         .formatted(highest.fullName(), row.build().label());
         return Optional.of(new Doubt(row, highest, why, null));
-    }
-
-    /// Returns true if the newest start at a node has found the build of a row in its file.
-    public boolean shown(Plugin row, String node, NodeAddress asked) {
-        return evidence(row, node, asked)
-                .filter(FileStart::ran)
-                .flatMap(this::row)
-                .filter(ran -> sameProgram(row, ran))
-                .isPresent();
     }
 
     /// Returns true if each node that runs a row has a start, so that older ones can't matter.
