@@ -137,6 +137,10 @@ class OnlyWhatIsKnownTest {
 
         assertEquals(List.of(), site.concerns());
         assertEquals(Kind.FINISH_REPAIR, site.recommended().kind());
+        assertEquals(
+                List.of(ManualStep.Kind.CHECK_FILES),
+                kinds(site.recommended().before()),
+                "a standby that never restarted may lack the file");
         ReloadPlan last = site.send(site.plan(site.recommended())).plan();
         assertEquals(3, last.nodes().size());
         assertEquals(
@@ -149,6 +153,20 @@ class OnlyWhatIsKnownTest {
         assertTrue(
                 kinds(site.advice().first()).contains(ManualStep.Kind.RELOAD_ALL_NODES),
                 "a later restart needs its own reload");
+    }
+
+    @Test
+    void theLastReloadIsOnlyAReminderWhereAStandbyCannotBeReached() throws Exception {
+        AdvisedCluster site = AdvisedCluster.beforeTheLastReload();
+        site.cluster.hide("bao-2");
+
+        assertEquals(List.of(), site.advice().first());
+        assertTrue(
+                site.advice()
+                        .notes()
+                        .getFirst()
+                        .startsWith("If you have restarted a standby for the repair of docs-0/"),
+                site.advice()::toString);
     }
 
     @Test

@@ -12,7 +12,6 @@ import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.advice.Repair;
 import dev.reseat.reload.plan.DownOnStandbys;
-import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.RefusedScope;
 import dev.reseat.vault.plugins.MountPath;
@@ -146,6 +145,15 @@ final class Objections {
         if (plan.sendable() && stops.isEmpty()) {
             return Optional.empty();
         }
+        if (step.kind() == Kind.FINISH_REPAIR) {
+            // Nothing is known to be wrong, so other steps don't wait for it.
+            return Optional.of(
+                    new Objection.PlanStops(
+                            Objection.Holds.NOTHING,
+                            List.of(
+                                    ManualSteps.reloadRestarted(
+                                            Situation.mountsOf(List.of(step))))));
+        }
         // Without the step-down, other mounts that a reload brings back couldn't save either.
         Objection.Holds holds =
                 step.kind() == Kind.STEP_DOWN
@@ -226,18 +234,7 @@ final class Objections {
     }
 
     private List<ManualStep> settleStarted(ReloadPlan plan) {
-        return manualSteps.settle(
-                PluginChange.startedBy(plan).stream()
-                        .flatMap(c ->
-                                s
-                                        .now()
-                                        .snapshot()
-                                        .catalog()
-                                        .known()
-                                        .flatMap(catalog ->
-                                                catalog.row(c.type(), c.plugin(), c.to().version()))
-                                        .stream())
-                        .map(row -> new NextStart.Row(row, false)));
+        return manualSteps.settle(s.started(plan).map(row -> new NextStart.Row(row, false)));
     }
 
     /// A version from outside the series is a last resort.

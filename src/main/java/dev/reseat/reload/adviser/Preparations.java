@@ -1,6 +1,7 @@
 package dev.reseat.reload.adviser;
 
 import dev.reseat.reload.Check;
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.UnseenCure;
 import dev.reseat.reload.advice.FollowUp;
@@ -8,10 +9,12 @@ import dev.reseat.reload.advice.NextConnectionMove;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.plan.DownOnStandbys;
+import dev.reseat.reload.plan.FileChecks;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.NodeRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -81,22 +84,40 @@ record Preparations(Situation s, StepPlanner planner) {
     private Needed byKind(FollowUp step, ReloadPlan plan) {
         return switch (step.kind()) {
             case CONTINUE, MOVE -> Needed.NOTHING;
-            case FINISH_REPAIR ->
-                    new Needed(
-                            List.of(),
-                            Optional.of(
-                                    "The repair of %s isn’t finished. A standby that was restarted may respond without working, until it is reloaded."
-                                            .formatted(
-                                                    Plurals.some(
-                                                            plan.mounts().stream()
-                                                                    .map(m -> m.path().value())
-                                                                    .toList()))));
+            case FINISH_REPAIR -> beforeLastReload(plan);
             case DUE -> byState(step);
             case GO_BACK ->
                     checkFiles(plan, c -> c.code() == Check.Code.WAY_BACK_UNCHECKED && c.risk());
             case STEP_DOWN -> checkFiles(plan, c -> c.code() == Check.Code.SUCCESSOR_NEEDS_FILES);
             case HEAL, RETRY -> isOfSeries(step) ? beforeRepair(step, plan) : byState(step);
         };
+    }
+
+    /// Reseat doesn't see a restart, and a standby without one may serve from a process whose file is gone.
+    private Needed beforeLastReload(ReloadPlan plan) {
+        List<String> standbys =
+                plan.nodes().stream()
+                        .filter(n -> n.role() != NodeRole.ACTIVE)
+                        .map(PlannedNode::name)
+                        .toList();
+        List<ManualStep> files =
+                s.started(plan)
+                        .map(row ->
+                                new ManualStep(
+                                        ManualStep.Kind.CHECK_FILES,
+                                        FileChecks.makeSure(standbys, row),
+                                        FileChecks.comparison(s.now().snapshot(), row)))
+                        .toList();
+        String note =
+                "The repair of %s isn’t finished if you have restarted a standby. That one may respond without working, until it is reloaded."
+                        .formatted(
+                                Plurals.some(
+                                        plan.mounts().stream()
+                                                .map(m -> m.path().value())
+                                                .toList()));
+        // A shared file has a comparison of its own.
+        return new Needed(
+                ManualStep.comparisons(plan).isEmpty() ? files : List.of(), Optional.of(note));
     }
 
     private static Needed checkFiles(ReloadPlan plan, Predicate<Check> which) {

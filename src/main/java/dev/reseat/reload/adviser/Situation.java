@@ -9,6 +9,7 @@ import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.advice.WayBack;
+import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.RefusedScope;
@@ -16,8 +17,10 @@ import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.Balancing;
@@ -300,6 +303,16 @@ final class Situation {
                 && run.checkedAgain()
                         .filter(c -> c.down().isEmpty() && c.impaired().isEmpty())
                         .isEmpty();
+    }
+
+    /// Finds the catalog rows of the builds that a plan starts.
+    Stream<Plugin> started(ReloadPlan plan) {
+        Optional<Catalog> catalog = now.snapshot().catalog().known();
+        return PluginChange.startedBy(plan).stream()
+                .flatMap(c ->
+                        catalog
+                                .flatMap(all -> all.row(c.type(), c.plugin(), c.to().version()))
+                                .stream());
     }
 
     static boolean reloads(ReloadPlan plan, MountLocation mount) {
