@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.vault.PluginErrorGuide;
@@ -195,6 +197,18 @@ class ManualTest {
         }
     }
 
+    @Test
+    void everyKindOfNextStepIsExplained() {
+        String page = read(PAGES.resolve("json.md"));
+        assertEquals(
+                List.of(),
+                Stream.<Enum<?>>concat(
+                                Stream.of(NextStep.Kind.values()),
+                                Stream.of(ManualStep.Kind.values()))
+                        .filter(kind -> !page.contains("| `" + kind.name() + "` |"))
+                        .toList());
+    }
+
     private static void assertExplained(String page, String shown, String stored) {
         assertTrue(
                 page.lines()
@@ -218,7 +232,8 @@ class ManualTest {
         assertEquals(
                 List.of(),
                 messages.stream()
-                        .filter(m -> PluginErrorGuide.explain(m, Product.OPENBAO).isEmpty())
+                        .filter(m ->
+                                PluginErrorGuide.explain(m, Product.OPENBAO, List.of()).isEmpty())
                         .toList());
     }
 

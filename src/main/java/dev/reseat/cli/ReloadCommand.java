@@ -242,6 +242,12 @@ final class ReloadCommand extends Subcommand {
     private ReloadChoice following(Invocation call, ChangeWorkflow change, String run, Pace speed)
             throws CommandFailure {
         CheckedRun after = change.following(run);
+        if (continued != null && !after.newFailures().isEmpty()) {
+            throw new CommandFailure(
+                    CommandFailure.Code.NO_SUCH_STEP,
+                    "Nothing was sent, because a new check has found a failure: %s. Remove the cause, or go back."
+                            .formatted(Plurals.some(after.newFailures())));
+        }
         NextStep.Kind kind = continued == null ? NextStep.Kind.RETRY : NextStep.Kind.CONTINUE;
         List<NodeAddress> at = new NameLookup(change.now()).nodes(nodes);
         for (ReloadChoice step : after.choices(kind, speed)) {
@@ -282,8 +288,10 @@ final class ReloadCommand extends Subcommand {
                             ? "Nothing in this namespace needs a reload."
                             : "Nothing needs a reload.");
         }
+        if (found.isEmpty() && health.concerns().isEmpty()) {
+            return change.nothing("Nothing is due, but a next step is open.");
+        }
         if (found.isEmpty()) {
-
             return change.nothing(
                     "Nothing was reloaded, but the cluster needs attention. See: "
                             + call.statusCheck().text());

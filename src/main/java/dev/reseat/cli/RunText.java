@@ -107,28 +107,44 @@ final class RunText {
                 r -> r.topic() == Remark.Topic.HALF_STARTED || r.topic() == Remark.Topic.UNCHECKED);
     }
 
+    /// A mount or database connection at a node.
+    private record Place(String subject, String node) {
+        @Override
+        public String toString() {
+            return subject + " on " + node;
+        }
+    }
+
     /// Quotes and explains the errors of a run.
     static void printMessages(ReloadRun run, Optional<Catalog> catalog, Output out) {
         messages(run).entrySet().stream()
                 .limit(QUOTED)
                 .forEach(message -> {
                     String error = OneLine.ofError(message.getKey());
-                    out.say("  " + Plurals.some(message.getValue()) + ": " + error);
-                    advice(run, catalog, message.getKey())
-                            .ifPresent(advice -> out.say("    " + advice));
+                    out.say(
+                            "  "
+                                    + Plurals.some(
+                                            message.getValue().stream()
+                                                    .map(Place::toString)
+                                                    .toList())
+                                    + ": "
+                                    + error);
+                    advice(run, catalog, message).ifPresent(advice -> out.say("    " + advice));
                 });
     }
 
     /// Returns the advice that [#print] gives.
     static List<String> advice(ReloadRun run, Optional<Catalog> catalog) {
-        return messages(run).keySet().stream()
+        return messages(run).entrySet().stream()
                 .limit(QUOTED)
-                .flatMap(words -> advice(run, catalog, words).stream())
+                .flatMap(message -> advice(run, catalog, message).stream())
                 .toList();
     }
 
     /// The next steps name the cure of a mount that can't save, because it depends on the other nodes.
-    private static Optional<String> advice(ReloadRun run, Optional<Catalog> catalog, String words) {
+    private static Optional<String> advice(
+            ReloadRun run, Optional<Catalog> catalog, Map.Entry<String, Set<Place>> message) {
+        String words = message.getKey();
         boolean unsaved =
                 run.placedCells()
                         .anyMatch(p ->
@@ -155,6 +171,10 @@ final class RunText {
         return PluginErrorGuide.explain(
                         words,
                         run.plan().traits().product(),
+                        new RunFailures(run, Damage.atEnd(run))
+                                .nodesThatSaid(
+                                        words,
+                                        message.getValue().stream().map(Place::node).toList()),
                         run.plan().nodes().getFirst().asked(),
                         files.stream().findFirst().filter(_ -> files.size() == 1))
                 .filter(_ -> !unsaved)
@@ -170,39 +190,39 @@ final class RunText {
     }
 
     /// Returns the places that have failed or are down, by the server's message. That of the first failure comes first.
-    private static Map<String, Set<String>> messages(ReloadRun run) {
-        Map<String, Set<String>> found = placesByMessage(run);
+    private static Map<String, Set<Place>> messages(ReloadRun run) {
+        Map<String, Set<Place>> found = placesByMessage(run);
         FirstError first = FirstError.of(run).orElse(null);
         if (first == null || run.verdict().filter(v -> first.isIn(otherRemarks(v))).isPresent()) {
             return found;
         }
-        Map<String, Set<String>> ordered = new LinkedHashMap<>();
+        Map<String, Set<Place>> ordered = new LinkedHashMap<>();
         found.entrySet().stream()
                 .filter(e -> first.isIn(e.getKey()))
                 .forEach(e -> ordered.put(e.getKey(), e.getValue()));
         if (ordered.isEmpty()) {
-            Set<String> places = new LinkedHashSet<>();
-            first.mounts().forEach(m -> places.add(m.path() + " on " + first.node()));
+            Set<Place> places = new LinkedHashSet<>();
+            first.mounts().forEach(m -> places.add(new Place(m.path().value(), first.node())));
             ordered.put(OneLine.of(first.words()), places);
         }
         ordered.putAll(found);
         return ordered;
     }
 
-    private static Map<String, Set<String>> placesByMessage(ReloadRun run) {
-        Map<String, Set<String>> places = new LinkedHashMap<>();
-        Function<String, Set<String>> with =
+    private static Map<String, Set<Place>> placesByMessage(ReloadRun run) {
+        Map<String, Set<Place>> places = new LinkedHashMap<>();
+        Function<String, Set<Place>> with =
                 words -> places.computeIfAbsent(OneLine.of(words), _ -> new LinkedHashSet<>());
         if (run.cells().counts().failed() > 0) {
             run.placedCells()
                     .filter(p -> p.cell().state() instanceof CellState.Failed)
                     .forEach(p ->
                             with.apply(p.cell().state().detail())
-                                    .add(p.mount().path() + " on " + p.node().name()));
+                                    .add(new Place(p.mount().path().value(), p.node().name())));
         }
         Namespace here = run.plan().origin().namespace();
         for (var place : Damage.atEnd(run).places()) {
-            with.apply(place.words()).add(place.mount().seenFrom(here) + " on " + place.node());
+            with.apply(place.words()).add(new Place(place.mount().seenFrom(here), place.node()));
         }
         List<String> named = run.nodes().stream().map(PlannedNode::name).toList();
         for (RunReporting.ReportedError error : run.reports().errors()) {
@@ -210,14 +230,15 @@ final class RunText {
             if (!named.contains(error.sender())) {
                 error.mounts()
                         .forEach(m ->
-                                with.apply(error.words()).add(m.path() + " on " + error.sender()));
+                                with.apply(error.words())
+                                        .add(new Place(m.path().value(), error.sender())));
             }
         }
         ConnectionResults.of(run)
                 .down()
                 .forEach(d ->
                         with.apply(d.result().reason())
-                                .add(d.result().connection() + " on " + d.node()));
+                                .add(new Place(d.result().connection().toString(), d.node())));
         return places;
     }
 

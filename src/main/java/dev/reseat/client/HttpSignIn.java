@@ -86,17 +86,6 @@ public final class HttpSignIn implements SignIn {
     private final LogStreams.Shared openLogs;
     private @Nullable OkHttpClient base;
 
-    /// Signs in without proxy, and with the usual authorities and time limits.
-    ///
-    /// @param environment reads the token that the user's environment has now
-    public HttpSignIn(InstantSource clock, Supplier<Optional<Token>> environment) {
-        this(
-                clock,
-                environment,
-                () -> SystemAuthorities.here(Map.of()).read(),
-                new EnvironmentProxies(Map.of(), () -> null));
-    }
-
     /// @param variables the user's, which can name proxies, authorities and a time limit
     public HttpSignIn(
             InstantSource clock,

@@ -6,6 +6,7 @@ import static dev.reseat.history.RunReports.why;
 
 import dev.reseat.reload.Check;
 import dev.reseat.reload.ConnectionResult;
+import dev.reseat.reload.EarlierRun;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
@@ -15,6 +16,7 @@ import dev.reseat.reload.RunName;
 import dev.reseat.reload.ScopeText;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.advice.RunFailures;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.state.Cell;
 import dev.reseat.reload.state.CellState;
@@ -45,6 +47,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +81,7 @@ final class MarkdownReport {
     static String of(Journal.Stored stored, ZoneId zone) {
         MarkdownReport report = new MarkdownReport(stored, zone);
         report.top();
+        report.continued();
         if (stored.plan().rehearses()) {
             report.rehearsal(stored.events());
             return report.out.toString();
@@ -142,6 +147,33 @@ final class MarkdownReport {
             out.item("Scope: " + words(ScopeText.of(plan)));
         }
         out.item("Run: " + words(plan.id().value()));
+    }
+
+    /// A good verdict alone would hide the failure that came before it.
+    private void continued() {
+        List<EarlierRun> runs = plan.origin().continues();
+        if (runs.isEmpty()) {
+            return;
+        }
+        out.heading(2, "Earlier runs that this one continues");
+        if (runs.size() == EarlierRun.MOST) {
+            out.paragraph(
+                    "These are the last %d. If there were more, the report of the first one names them."
+                            .formatted(EarlierRun.MOST));
+        }
+        out.head(List.of("Planned", "Run", "What", "Mounts", "Verdict"));
+        for (EarlierRun earlier : runs) {
+            out.row(
+                    List.of(
+                            time.format(earlier.madeAt()),
+                            words(earlier.id().value()),
+                            words(earlier.name()),
+                            words(String.join(", ", earlier.mounts())),
+                            "**"
+                                    + earlier.word().shown(earlier.detail())
+                                    + "**: "
+                                    + words(earlier.sentence())));
+        }
     }
 
     /// Names a pod instead of the address that Reseat has invented for it.
@@ -365,23 +397,39 @@ final class MarkdownReport {
     /// Explains the words with which servers reported failures.
     private void explained() {
         record Failure(String words, Optional<String> file) {}
-        Set<Failure> failures = new LinkedHashSet<>();
+        Map<Failure, Set<String>> failures = new LinkedHashMap<>();
+        Function<Failure, Set<String>> nodes =
+                f -> failures.computeIfAbsent(f, _ -> new TreeSet<>());
         for (var placed : run.placedCells().filter(p -> p.cell().state().bad()).toList()) {
-            PlannedMount mount = placed.mount();
-            String file = PluginErrorGuide.fileOf(mount.plugin(), placed.tried());
-            failures.add(new Failure(placed.cell().state().detail(), Optional.of(file)));
+            String file = PluginErrorGuide.fileOf(placed.mount().plugin(), placed.tried());
+            nodes.apply(new Failure(placed.cell().state().detail(), Optional.of(file)))
+                    .add(placed.node().name());
         }
         for (ReloadEvent.DownMount down : run.otherMounts().down()) {
-            failures.add(new Failure(down.words(), Optional.empty()));
+            nodes.apply(new Failure(down.words(), Optional.empty())).add(down.node());
         }
-        run.reports().errors().forEach(e -> failures.add(new Failure(e.words(), Optional.empty())));
+        run.reports()
+                .errors()
+                .forEach(
+                        e -> nodes.apply(new Failure(e.words(), Optional.empty())).add(e.sender()));
         Set<String> causes = new LinkedHashSet<>();
-        for (Failure failure : failures) {
-            NodeAddress asked = plan.nodes().getFirst().asked();
-            PluginErrorGuide.explain(
-                            failure.words(), plan.traits().product(), asked, failure.file())
-                    .ifPresent(advice -> causes.add(advice.sentences()));
-        }
+        RunFailures failed = new RunFailures(run, Damage.atEnd(run));
+        boolean old = !run.rules().namesNodesInCauses();
+        failures.forEach((failure, at) ->
+                PluginErrorGuide.explain(
+                                failure.words(),
+                                plan.traits().product(),
+                                old ? List.of() : failed.nodesThatSaid(failure.words(), at),
+                                plan.nodes().getFirst().asked(),
+                                failure.file())
+                        .map(PluginErrorGuide.Advice::sentences)
+                        .map(advice ->
+                                old
+                                        ? advice
+                                                + OldSentences.afterCure(
+                                                        failure.words(), failure.file())
+                                        : advice)
+                        .ifPresent(causes::add));
         if (!causes.isEmpty()) {
             out.heading(2, "Causes and cures");
             causes.forEach(cause -> out.item(words(cause)));

@@ -11,8 +11,11 @@ import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.RulesVersion;
 import dev.reseat.reload.verdict.NotReloadedSentences;
+import dev.reseat.vault.PluginErrorGuide;
+import dev.reseat.vault.plugins.ReleaseFolder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
@@ -46,6 +49,18 @@ final class OldSentences {
             case "passes questions on to the active node" -> Trouble.FORWARDED;
             default -> why.startsWith("the token lacks ") ? Trouble.DENIED : Trouble.OTHER;
         };
+    }
+
+    /// Returns the sentences with which older reports end their advice on a server's words. Usually empty.
+    static String afterCure(String words, Optional<String> file) {
+        boolean inFolder =
+                PluginErrorGuide.program(words)
+                        .or(() -> file)
+                        .flatMap(ReleaseFolder::in)
+                        .isPresent();
+        return PluginErrorGuide.wrongSum(words) && !inFolder
+                ? " For a new build, New version… or reseat register has the steps. The catalog needs the sum of the program, not of its archive."
+                : "";
     }
 
     /// Adds to a node of a plan why it is unseen.

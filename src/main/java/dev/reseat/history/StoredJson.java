@@ -81,7 +81,7 @@ final class StoredJson {
             MAPPER.readTree(
                     """
                     {
-                      "origin": {"cluster": "", "unlisted": "", "by": "", "note": "", "kubernetes": null, "clusterId": "", "bastion": "", "nodeAddresses": []},
+                      "origin": {"cluster": "", "unlisted": "", "by": "", "note": "", "kubernetes": null, "clusterId": "", "bastion": "", "nodeAddresses": [], "continues": []},
                       "choice": {"nodes": [], "version": null, "byBatch": false, "pinning": "KEEP", "earlier": [], "globalForSilence": false},
                       "mounts": {"accessor": "", "pinned": "", "overridesPin": false, "testRead": null},
                       "nodes": {"needsRestart": false, "sharing": 0, "standsFor": ""},

@@ -94,7 +94,7 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
                         && program.sha256().equals(form.entry().build().sha256());
         return programsSum
                 ? Optional.of(
-                        "An entry for a container needs the sha256 of the image, not of the program. Enter that in the window’s New version…, or use vault plugin register -oci_image.")
+                        "An entry for a container needs the sha256 of the image, not of the program. Enter that in the window, under New… beside Version, or use vault plugin register -oci_image.")
                 : problem(form);
     }
 

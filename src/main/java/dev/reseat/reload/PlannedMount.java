@@ -31,30 +31,6 @@ public record PlannedMount(
         @Nullable TestRead testRead,
         @Nullable PluginBuild rival) {
 
-    /// Creates a mount whose build has its file for itself.
-    public PlannedMount(
-            MountPath path,
-            String plugin,
-            @Nullable PluginBuild before,
-            String configuredVersion,
-            ExpectedBuild expectation,
-            String accessor,
-            String pinned,
-            boolean overridesPin,
-            @Nullable TestRead testRead) {
-        this(
-                path,
-                plugin,
-                before,
-                configuredVersion,
-                expectation,
-                accessor,
-                pinned,
-                overridesPin,
-                testRead,
-                null);
-    }
-
     /// Returns true if a pin that decides for one of the two mounts also decides for the other.
     public boolean sharesPin(PlannedMount other) {
         return path.type() == other.path.type() && plugin.equals(other.plugin);

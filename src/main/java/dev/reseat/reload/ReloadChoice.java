@@ -112,4 +112,9 @@ public record ReloadChoice(
     public boolean nodeByNode() {
         return nodes.size() > 1;
     }
+
+    /// Returns true if it sets a version on all of its mounts first, as only a way back does.
+    public boolean goesBack() {
+        return changesVersions() && !byBatch;
+    }
 }

@@ -128,11 +128,7 @@ public sealed interface ReloadEvent {
     ///
     /// @param poll null in runs of earlier releases
     record Reported(long number, Instant at, ReloadStatus status, @Nullable Poll poll)
-            implements ReloadEvent {
-        public Reported(long number, Instant at, ReloadStatus status) {
-            this(number, at, status, null);
-        }
-    }
+            implements ReloadEvent {}
 
     /// The circumstances of a reading of reports.
     ///

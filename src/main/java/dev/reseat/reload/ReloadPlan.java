@@ -52,6 +52,7 @@ public record ReloadPlan(
     /// @param clusterId the server's `cluster_id`; empty if unknown, and in plans of earlier releases
     /// @param bastion the SSH host through which the cluster is reached; empty for none, and in plans of earlier releases
     /// @param nodeAddresses those at which its nodes reach each other; empty if unknown, and in plans of earlier releases
+    /// @param continues set when the run starts; empty in plans of earlier releases
     public record Origin(
             Instant madeAt,
             String connection,
@@ -65,7 +66,8 @@ public record ReloadPlan(
             Tunnel.@Nullable Kubernetes kubernetes,
             String clusterId,
             String bastion,
-            List<String> nodeAddresses) {
+            List<String> nodeAddresses,
+            List<EarlierRun> continues) {
         public Site site() {
             String place = kubernetes == null ? "" : kubernetes.place();
             return new Site(clusterId, cluster, address, place, Set.copyOf(nodeAddresses));
@@ -125,6 +127,14 @@ public record ReloadPlan(
     }
 
     public ReloadPlan noted(String note) {
+        return noted(note, origin.continues());
+    }
+
+    public ReloadPlan continuing(List<EarlierRun> runs) {
+        return noted(origin.note(), runs);
+    }
+
+    private ReloadPlan noted(String note, List<EarlierRun> continues) {
         Origin o = origin;
         Origin noted =
                 new Origin(
@@ -140,7 +150,8 @@ public record ReloadPlan(
                         o.kubernetes(),
                         o.clusterId(),
                         o.bastion(),
-                        o.nodeAddresses());
+                        o.nodeAddresses(),
+                        continues);
         return with(noted, checks);
     }
 

@@ -8,8 +8,6 @@ import java.util.stream.Collectors;
 public final class RunName {
     private static final int NAMED = 2;
 
-    /// The first words beside a verdict (`NotReloadedSentences`).
-
     private RunName() {}
 
     public static String of(ReloadPlan plan) {

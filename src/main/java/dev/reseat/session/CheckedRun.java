@@ -15,9 +15,12 @@ import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.reload.verdict.ReloadResults;
+import dev.reseat.text.OneLine;
 import dev.reseat.vault.Cluster;
+import dev.reseat.vault.answer.TestResult;
 import dev.reseat.vault.snapshot.Assessment;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 
 /// An ended run and the cluster since, for a user who can't ask for another check.
@@ -71,6 +74,23 @@ public record CheckedRun(RunSeries series, List<ReloadEvent> check, Assessment n
 
     public ReloadRun run() {
         return series.last();
+    }
+
+    /// Names the test reads that only this check has seen failing. No check is stored, so a plan wouldn't begin with their mounts.
+    public List<String> newFailures() {
+        List<String> found = new ArrayList<>();
+        for (ReloadEvent event : check) {
+            if (event instanceof ReloadEvent.Tested t
+                    && t.result() instanceof TestResult.Fails(_, var words)) {
+                found.add(
+                        "%s on %s (%s)"
+                                .formatted(
+                                        run().plan().mounts().get(t.place().mount()).testRead(),
+                                        run().nodes().get(t.place().node()).name(),
+                                        OneLine.ofError(words)));
+            }
+        }
+        return found;
     }
 
     /// Lists the changes of one kind that the user may ask for, also those that aren't offered. Their plans tell why not.

@@ -1,6 +1,7 @@
 package dev.reseat.session;
 
 import dev.reseat.reload.Check;
+import dev.reseat.reload.EarlierRun;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
@@ -8,6 +9,7 @@ import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.RunningNodes;
 import dev.reseat.reload.SecretValues;
+import dev.reseat.reload.advice.ContinuedRuns;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.Ledger;
 import dev.reseat.reload.advice.Repair;
@@ -584,6 +586,7 @@ public final class Session {
                     "The cluster has changed since you reviewed the plan. Review the new one.");
         }
         ReloadPlan plan = approval.reviewed() ? approval.plan() : now;
+        List<EarlierRun> continued = continuedBy(plan);
         // Before the last check, so that a disconnect is either seen by it or finds the run.
         shared.started().add(plan.id());
         Optional<Refusal> late = objection(approval.on(plan));
@@ -598,7 +601,17 @@ public final class Session {
         } else {
             nameConfirmation.end();
         }
-        return shared.runs().start(connection, approval.on(plan).toRun(), secrets, publish);
+        ReloadPlan toRun = approval.on(plan).toRun().continuing(continued);
+        return shared.runs().start(connection, toRun, secrets, publish);
+    }
+
+    private List<EarlierRun> continuedBy(ReloadPlan plan) {
+        try {
+            return ContinuedRuns.of(plan, shared.runs().before(plan));
+        } catch (JournalException _) {
+            // The plan says that the history can't be read.
+            return List.of();
+        }
     }
 
     /// Tries the new versions of an approved plan on every node, without touching its mounts. Later plans have the result. Blocks.

@@ -1,5 +1,6 @@
 package dev.reseat.vault;
 
+import dev.reseat.text.Plurals;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.plugins.PluginBuild;
@@ -51,7 +52,7 @@ public final class PluginErrorGuide {
     }
 
     /// @param text a regular expression, in which `<file>` stands for a path
-    /// @param cause `{build}` stands for what the server tried to start
+    /// @param cause `{build}` stands for what the server tried to start; `{node}` names the nodes, here and in the cure
     /// @param cure `{path}` stands for the path of the plugin's program, `{cli}` for the server's own program, `{uid}` for its user, `{pods}` for
     ///     how to change a file in Kubernetes, `{again}` for repeating the request
     /// @param after the requests for which it holds
@@ -125,13 +126,13 @@ public final class PluginErrorGuide {
                     new Known(
                                     REDIRECTED,
                                     "Most often, the plugin writes as it starts, which a standby can’t.",
-                                    "Reload the active node first. If that was done, use a build that doesn’t write on standbys. Until then, a restart of that node brings the mount back, but uninitialized.")
+                                    "Reload the active node first. If that was done, use a build that doesn’t write on standbys. Until then, a restart of {node} brings the mount back, but uninitialized.")
                             .is(Fault.PLUGINS_OWN),
                     // signal(7)
                     new Known(
                             "signal: killed",
                             "Something killed the program, most often because the node has too little memory.",
-                            "Look for the cause in that node’s kernel log (dmesg). If memory ran out, free some or raise the limit of the"
+                            "Look for the cause in {node}’s kernel log (dmesg). If memory ran out, free some or raise the limit of the"
                                     + " server’s service or container. Then {again} again."),
                     // fork(2)
                     new Known(
@@ -142,7 +143,7 @@ public final class PluginErrorGuide {
                     new Known(
                             "cannot allocate memory|(?<![\\w/-])mlock(all)?(?![\\w/-])|\\block memory",
                             "Most often, the plugin may not lock its memory.",
-                            "Allow it on that node: sudo setcap cap_ipc_lock=+ep {path}. Repeat this after each update"
+                            "Allow it on {node}: sudo setcap cap_ipc_lock=+ep {path}. Repeat this after each update"
                                     + " of the file.{pods}"),
                     // seen on OpenBao 2.7.2 with vault-plugin-secrets-kv v0.11.0
                     new Known(
@@ -154,31 +155,30 @@ public final class PluginErrorGuide {
                     new Known(
                             "token unwrap|no vault api_addr",
                             "The program can’t reach the server at its api_addr.",
-                            "Set api_addr on that node to an address that its certificate names, and restart the"
+                            "Set api_addr on {node} to an address that its certificate names, and restart the"
                                     + " server."),
                     // ld.so(8)
                     new Known(
                                     "GLIBC\\w*_[\\d.]+\\S* not found",
-                                    "The program needs a newer C library than that node has.",
+                                    "The program needs a newer C library than {node} has.",
                                     "Copy a static build (CGO_ENABLED=0) to {path}, or one made on the same system.{pods}")
                             .is(Fault.LACKS_PROGRAM),
                     // hashicorp/vault#11684
                     new Known(
                             "symbol not found|error loading shared librar",
-                            "A library that the program needs is missing on that node, or is another one.",
+                            "A library that the program needs is missing on {node}, or is another one.",
                             "Run ldd on {path} there to see which. A static build (CGO_ENABLED=0) needs none."),
                     // hashicorp/vault#20286; seen on OpenBao 2.6.2 and 2.7.2
                     new Known(
                                     "checksums did not match",
-                                    "The file on that node isn’t the one that is registered.",
-                                    "Compare the sha256sum of {path} with the catalog, and put the registered build there.{pods}"
-                                            + " For a new build, New version… or reseat register has the steps. The catalog needs the sum of the program, not of its archive.")
+                                    "The file on {node} isn’t the one that is registered.",
+                                    "Compare the sha256sum of {path} with the catalog, and put the registered build there.{pods}")
                             .is(Fault.OTHER_SUM),
                     // seen on OpenBao 2.6.1
                     new Known(
                                     "exec format error",
-                                    "The file is no program for that node: it’s built for another processor or system, or still packed.",
-                                    "Copy the unpacked build for that node (uname -sm) to {path}, and register its sha256.{pods}")
+                                    "The file is no program for {node}: it’s built for another processor or system, or still packed.",
+                                    "Copy the unpacked build for {node} (uname -sm) to {path}, and register its sha256.{pods}")
                             .is(Fault.LACKS_PROGRAM),
                     // execve(2)
                     new Known(
@@ -190,50 +190,50 @@ public final class PluginErrorGuide {
                     new Known(
                             "(fork/exec|checksum: open|lstat) <file> permission denied",
                             "The server’s user may not read or execute the program.",
-                            "On that node: chmod 755 {path}.{pods} Also check the folders above it, and that its file system"
+                            "On {node}: chmod 755 {path}.{pods} Also check the folders above it, and that its file system"
                                     + " isn’t mounted with noexec."),
                     // seen on Vault 1.21.4
                     new Known(
                             "error verifying checksum: read <file> is a directory",
-                            "That path is a folder on that node.",
+                            "That path is a folder on {node}.",
                             "Move the program out of it, to exactly {path}.{pods}"),
                     // hashicorp/vault, vault/plugincatalog/plugin_catalog.go
                     new Known(
                             "cannot execute files outside of configured plugin directory",
                             "A link is in the way: the file, plugin_directory itself, or a folder above it.",
-                            "Compare plugin_directory with what realpath prints for it on that node. If they differ, set it to the real path"
+                            "Compare plugin_directory with what realpath prints for it on {node}. If they differ, set it to the real path"
                                     + " and restart the server. Otherwise, put the program itself there instead of a link."),
                     // seen on Vault 2.0.1 with VAULT_ENABLE_FILE_PERMISSIONS_CHECK
                     new Known(
                             "is not owned by my uid",
                             "The server checks who owns its plugins, and this path belongs to another user.",
-                            "On that node, give it to the server’s user: sudo chown {uid} {path}.{pods}"),
+                            "On {node}, give it to the server’s user: sudo chown {uid} {path}.{pods}"),
                     // hashicorp/vault, helper/osutil
                     new Known(
                             "has insecure permissions",
                             "The server checks the rights of its plugins, and others may write to this path.",
-                            "On that node: chmod go-w {path}.{pods}"),
+                            "On {node}: chmod go-w {path}.{pods}"),
                     // seen on OpenBao 2.6.2 and 2.7.2
                     new Known(
                                     "(checksum: open|lstat) <file> no such file",
-                                    "That node didn’t find the program or its folder.",
+                                    "{Node} didn’t find the program or its folder.",
                                     COPY)
                             .is(Fault.LACKS_PROGRAM),
                     // open(2), in a report of Vault Enterprise
                     new Known(
                                     "cannot reload plugin on \"[^\"]*\": open <file> no such file",
-                                    "That node lacks the program, or a file that it needs.",
+                                    "{Node} lacks the program, or a file that it needs.",
                                     COPY)
                             .is(Fault.PLUGINS_OWN),
                     // errno(3)
                     new Known(
                             "stale (NFS )?file handle|(fork/exec|open|read|lstat) (?=/)<file> input/output error",
-                            "That node can’t read the drive with the program.",
+                            "{Node} can’t read the drive with the program.",
                             "Mount the drive again or repair it, then {again} again."),
                     // execve(2)
                     new Known(
                             "fork/exec <file> no such file or directory",
-                            "The program or the C library that it was built with is missing on that node.",
+                            "The program or the C library that it was built with is missing on {node}.",
                             "Run ldd on {path} there to see which. A build for glibc doesn’t start on Alpine; a static one"
                                     + " (CGO_ENABLED=0) starts everywhere."),
                     // execve(2), hashicorp/vault#1042
@@ -251,16 +251,16 @@ public final class PluginErrorGuide {
                     new Known(
                                     "no space left on device|read-only file system|mkdir <file> permission denied",
                                     "A write has failed, most often to the node’s disk or to its folder for temporary files.",
-                                    "Free space on that node, or set TMPDIR to a folder that the server may write to.")
+                                    "Free space on {node}, or set TMPDIR to a folder that the server may write to.")
                             .only(Request.values()),
                     // docs.docker.com; plugins with an image run in containers
                     new Known(
                             "No such image|pull access denied",
-                            "The image with the plugin is missing on that node.",
+                            "The image with the plugin is missing on {node}.",
                             "Pull it there with docker pull, in the version that the catalog names."),
                     new Known(
                             "Docker daemon|docker.sock|invalid runtime name|OCI runtime",
-                            "The server can’t start containers on that node, but this plugin runs in one.",
+                            "The server can’t start containers on {node}, but this plugin runs in one.",
                             "Start Docker there, allow the server’s user to use it, and install the plugin’s runtime"
                                     + " (usually runsc)."),
                     // hashicorp/go-plugin, client.go
@@ -268,7 +268,7 @@ public final class PluginErrorGuide {
                             "timeout while waiting for plugin to start",
                             "The program ran for a minute without speaking to the server.",
                             "Usual causes are a wrapper script that waits, a slow disk, a virus scanner, or a plugin that"
-                                    + " signs in somewhere first. Start {path} by hand on that node and see."),
+                                    + " signs in somewhere first. Start {path} by hand on {node} and see."),
                     // hashicorp/go-plugin, client.go
                     new Known(
                             "incompatible (core )?API version with plugin",
@@ -294,7 +294,7 @@ public final class PluginErrorGuide {
                     new Known(
                                     "unrecognized remote plugin message|plugin exited before we could connect",
                                     "The program ended before it spoke to the server, or printed something else first.",
-                                    "On that node, run ldd on {path}: a library may be missing. If the server locks its memory, also run"
+                                    "On {node}, run ldd on {path}: a library may be missing. If the server locks its memory, also run"
                                             + " sudo setcap cap_ipc_lock=+ep on it. Otherwise, start it by hand as the server’s user and read its first line.")
                             .is(Fault.ENDED),
                     // hashicorp/vault, builtin/plugin/backend.go
@@ -316,7 +316,7 @@ public final class PluginErrorGuide {
                     // hashicorp/vault, vault/plugin_catalog.go
                     new Known(
                             "plugin directory is not configured",
-                            "That node has no directory for plugins.",
+                            "{Node} has no directory for plugins.",
                             "Set plugin_directory in its configuration and restart the server."),
                     // seen on OpenBao 2.6.2 and 2.7.2
                     new Known(
@@ -333,7 +333,7 @@ public final class PluginErrorGuide {
                     // seen on OpenBao 2.7.2
                     new Known(
                             "backend is nil",
-                            "The plugin didn’t start on that node.",
+                            "The plugin didn’t start on {node}.",
                             "Read the server’s log there for the cause."),
                     // seen on Vault 2.0.1
                     new Known(
@@ -352,21 +352,21 @@ public final class PluginErrorGuide {
                     new Known(
                                     PROCESS_ENDED,
                                     "The plugin’s process ended while it started.",
-                                    "Read the server’s log on that node for the reason.")
+                                    "Read the server’s log on {node} for the reason.")
                             .only(Request.REGISTRATION, Request.REHEARSAL),
                     // crypto/x509; the plugin's own words about a server that it needs
                     new Known(
                                     "x509: |certificate signed by unknown authority",
                                     "The plugin doesn’t accept the certificate of a server that it needs.",
                                     "Renew the certificate if it has expired, or use an address that it names. If its CA is unknown, add"
-                                            + " that to the plugin’s configuration or to that node’s trusted ones.")
+                                            + " that to the plugin’s configuration or to {node}’s trusted ones.")
                             .is(Fault.PLUGINS_OWN),
                     // net; the plugin's own words about a server that it needs
                     new Known(
                                     "dial \\w+ \\S+ (connect: |lookup .*no such host|i/o timeout)|dial tcp: lookup"
                                             + "|connection reset by peer|\"https?://\\S+\": context deadline exceeded",
                                     "The plugin can’t reach a server that it needs.",
-                                    "Check from that node that the address in the message answers.")
+                                    "Check from {node} that the address in the message answers.")
                             .is(Fault.PLUGINS_OWN),
                     // seen on OpenBao 2.6.1
                     new Known(
@@ -378,7 +378,7 @@ public final class PluginErrorGuide {
                     new Known(
                                     "context deadline exceeded|failed to persist plugin entry: context canceled",
                                     "The program didn’t start in time.",
-                                    "Start {path} by hand on that node as the server’s user, and see what it waits for.")
+                                    "Start {path} by hand on {node} as the server’s user, and see what it waits for.")
                             .only(Request.REGISTRATION, Request.REHEARSAL),
                     // seen on OpenBao 2.6.1 and 2.7.2
                     new Known(
@@ -463,30 +463,42 @@ public final class PluginErrorGuide {
     /// Explains a server's words. Empty if they are unknown.
     ///
     /// @param product the server that said it, whose commands the cure names
-    public static Optional<Advice> explain(String words, Product product) {
-        return explain(words, product, false, Optional.empty(), Request.RELOAD);
+    /// @param nodes the names of those that said it; empty if they aren't known
+    public static Optional<Advice> explain(String words, Product product, List<String> nodes) {
+        return explain(words, product, nodes, false, Optional.empty(), Request.RELOAD);
     }
 
     /// Explains the words of a node about a known program.
     ///
     /// @param file its name in the catalog, for words that name no path
     public static Optional<Advice> explain(
-            String words, Product product, NodeAddress node, Optional<String> file) {
-        return explain(words, product, node, file, Request.RELOAD);
+            String words,
+            Product product,
+            List<String> nodes,
+            NodeAddress node,
+            Optional<String> file) {
+        return explain(words, product, nodes, node, file, Request.RELOAD);
     }
 
     /// Explains a node's answer to a request.
     public static Optional<Advice> explain(
             String words,
             Product product,
+            List<String> nodes,
             NodeAddress node,
             Optional<String> file,
             Request request) {
-        return explain(words, product, Tunnel.Kubernetes.podAt(node).isPresent(), file, request);
+        return explain(
+                words, product, nodes, Tunnel.Kubernetes.podAt(node).isPresent(), file, request);
     }
 
     private static Optional<Advice> explain(
-            String words, Product product, boolean inPod, Optional<String> file, Request request) {
+            String words,
+            Product product,
+            List<String> nodes,
+            boolean inPod,
+            Optional<String> file,
+            Request request) {
         String path =
                 program(words).map(PluginErrorGuide::forShell).or(() -> file).orElse("the program");
         Matcher uid = UID.matcher(words);
@@ -501,8 +513,8 @@ public final class PluginErrorGuide {
         return known(words, request)
                 .map(k ->
                         new Advice(
-                                k.cause().replace("{build}", build),
-                                cure(k, folder)
+                                named(k.cause(), nodes).replace("{build}", build),
+                                named(cure(k, folder), nodes)
                                         .replace("{pods}", inPod ? " " + IN_PODS : "")
                                         .replace("{again}", request.verb)
                                         .replace("{uid}", user)
@@ -510,9 +522,23 @@ public final class PluginErrorGuide {
                                         .replace("{cli}", product.program())));
     }
 
+    /// Several nodes become *each of* them, so that the verbs fit.
+    private static String named(String text, List<String> nodes) {
+        String names = Plurals.some(nodes);
+        if (nodes.size() > 1) {
+            return text.replace("{node}’s", "each node’s (%s)".formatted(names))
+                    .replace("{node}", "each of " + names)
+                    .replace("{Node}", "Each of " + names);
+        }
+        return text.replace("{node}", nodes.isEmpty() ? "that node" : names)
+                .replace("{Node}", nodes.isEmpty() ? "That node" : names);
+    }
+
     /// The program of a signed release is of no use without its folder.
     private static String cure(Known known, Optional<ReleaseFolder> folder) {
         boolean copies = known.cure().equals(COPY) || known.fault() == Fault.OTHER_SUM;
-        return folder.filter(_ -> copies).map(f -> f.cure() + "{pods}").orElse(known.cure());
+        return folder.filter(_ -> copies)
+                .map(f -> f.cure("{node}") + "{pods}")
+                .orElse(known.cure());
     }
 }

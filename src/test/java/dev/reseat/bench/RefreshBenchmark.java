@@ -3,6 +3,7 @@ package dev.reseat.bench;
 import dev.reseat.client.HttpSignIn;
 import dev.reseat.fakes.FakePractice;
 import dev.reseat.fakes.FakeServices;
+import dev.reseat.fakes.TestSignIn;
 import dev.reseat.servers.DevServer;
 import dev.reseat.servers.TestProcess;
 import dev.reseat.ui.window.WindowModel;
@@ -43,7 +44,7 @@ public final class RefreshBenchmark {
     /// @param args the number of mounts; 14000 without
     public static void main(String[] args) throws Exception {
         int count = args.length > 0 ? Integer.parseInt(args[0]) : 14_000;
-        HttpSignIn signIn = new HttpSignIn(Clock.systemUTC(), Optional::empty);
+        HttpSignIn signIn = TestSignIn.plain();
         try (DevServer server = DevServer.start("bench-refresh")) {
             ManyMounts.make(server.api(), count);
             Toolkit.start();

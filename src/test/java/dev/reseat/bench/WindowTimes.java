@@ -1,7 +1,7 @@
 package dev.reseat.bench;
 
-import dev.reseat.client.HttpSignIn;
 import dev.reseat.fakes.Plans;
+import dev.reseat.fakes.TestSignIn;
 import dev.reseat.fakes.TokenSignIn;
 import dev.reseat.real.fixtures.Operator;
 import dev.reseat.reload.Pace;
@@ -25,9 +25,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Times what a user of the window waits for, with the calls that the window makes. Draws nothing.
@@ -43,10 +41,7 @@ record WindowTimes(RaftCluster cluster) {
         AtomicLong shown = new AtomicLong(-1);
         long begun = System.nanoTime();
         SignIn.Outcome outcome =
-                TokenSignIn.with(
-                        new HttpSignIn(InstantSource.system(), Optional::empty),
-                        server,
-                        new Token(cluster.rootToken()));
+                TokenSignIn.with(TestSignIn.plain(), server, new Token(cluster.rootToken()));
         if (!(outcome instanceof SignIn.Outcome.SignedIn in)) {
             throw new IllegalStateException("the sign-in failed: " + outcome);
         }

@@ -1,5 +1,6 @@
 package dev.reseat.client;
 
+import dev.reseat.fakes.TestSignIn;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.ServerAddress;
@@ -7,10 +8,8 @@ import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Login;
 import dev.reseat.vault.signin.SignIn;
 import dev.reseat.vault.signin.SignInQuestion;
-import java.time.InstantSource;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -84,8 +83,7 @@ public final class AuthServer implements AutoCloseable {
     }
 
     public SignIn.Outcome login(Login login, SignInQuestion.Asker asker) {
-        return new HttpSignIn(InstantSource.system(), Optional::empty)
-                .signIn(address(), login, asker);
+        return TestSignIn.plain().signIn(address(), login, asker);
     }
 
     public SignIn.Outcome login(SignInQuestion.Asker asker) {

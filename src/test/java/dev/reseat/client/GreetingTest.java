@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
+import dev.reseat.fakes.TestSignIn;
 import dev.reseat.fakes.TokenSignIn;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.Namespace;
@@ -23,7 +24,6 @@ import dev.reseat.vault.signin.SignInQuestion;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.traits.Product;
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +51,7 @@ class GreetingTest {
     private final Map<String, MockResponse> answers = new ConcurrentHashMap<>();
 
     @AutoClose private final MockWebServer server = new MockWebServer();
-    private final HttpSignIn signIn = new HttpSignIn(InstantSource.system(), Optional::empty);
+    private final HttpSignIn signIn = TestSignIn.plain();
 
     @BeforeEach
     void start() throws IOException {

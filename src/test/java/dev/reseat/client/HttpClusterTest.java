@@ -239,7 +239,8 @@ class HttpClusterTest {
                         .words();
 
         assertEquals("cannot reload plugin on \"a/\": open /p/a: no such file", words);
-        assertTrue(PluginErrorGuide.explain(words, Product.VAULT_ENTERPRISE).isPresent());
+        assertTrue(
+                PluginErrorGuide.explain(words, Product.VAULT_ENTERPRISE, List.of()).isPresent());
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.TestSignIn;
 import dev.reseat.fakes.TokenSignIn;
 import dev.reseat.practice.BadDay;
 import dev.reseat.practice.PracticeCluster;
@@ -19,9 +20,7 @@ import dev.reseat.vault.address.Token;
 import dev.reseat.vault.answer.LogLine;
 import dev.reseat.vault.answer.LogStream;
 import dev.reseat.vault.signin.SignIn;
-import java.time.InstantSource;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -43,7 +42,7 @@ class LogsOfWindowsTest {
     }
 
     private static HttpSignIn program() {
-        return new HttpSignIn(InstantSource.system(), Optional::empty);
+        return TestSignIn.plain();
     }
 
     private static PracticeCluster start() {

@@ -9,6 +9,7 @@ import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
 import dev.reseat.exchanges.Recording;
+import dev.reseat.fakes.TestSignIn;
 import dev.reseat.fakes.TokenSignIn;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.Namespace;
@@ -19,9 +20,7 @@ import dev.reseat.vault.signin.SignIn.Outcome;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
@@ -77,7 +76,7 @@ class SecrecyTest {
 
     private static void wholeWay() throws IOException {
         Recording bao = Recording.of("openbao-2.7.2");
-        HttpSignIn signIn = new HttpSignIn(InstantSource.system(), Optional::empty);
+        HttpSignIn signIn = TestSignIn.plain();
         try (Replay server = new Replay()) {
             server.play(
                     Stream.of(

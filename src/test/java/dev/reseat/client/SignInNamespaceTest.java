@@ -6,15 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.client.http.ReadRequest;
+import dev.reseat.fakes.TestSignIn;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.Login;
 import dev.reseat.vault.signin.SignIn.Outcome;
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +49,7 @@ class SignInNamespaceTest {
     }
 
     private Outcome signIn(@Nullable Namespace at) {
-        return new HttpSignIn(InstantSource.system(), Optional::empty)
+        return TestSignIn.plain()
                 .signIn(
                         server.address().in(TEAM),
                         new Login(AuthMethod.USERPASS, "userpass", "alex", "pw", "", at),

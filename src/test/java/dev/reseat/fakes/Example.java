@@ -183,7 +183,7 @@ public final class Example {
     }
 
     public static TokenFacts token() {
-        return new TokenFacts("root", List.of("root"), null, 0);
+        return new TokenFacts("root", List.of("root"), null, 0, Namespace.ROOT, "");
     }
 
     /// A complete snapshot of three nodes, read with a token that may reload.

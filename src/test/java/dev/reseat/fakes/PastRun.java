@@ -45,6 +45,7 @@ public final class PastRun {
                         null,
                         "",
                         "",
+                        List.of(),
                         List.of()));
     }
 
@@ -64,6 +65,7 @@ public final class PastRun {
                         null,
                         "",
                         "",
+                        List.of(),
                         List.of()));
     }
 

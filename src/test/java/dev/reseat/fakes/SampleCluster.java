@@ -318,6 +318,8 @@ public final class SampleCluster {
                 "oidc-alex",
                 List.of("default", "plugin-admin"),
                 READ.plus(Duration.ofMinutes(47)),
-                0);
+                0,
+                Namespace.ROOT,
+                "");
     }
 }

@@ -136,6 +136,7 @@ class RunIndexTest {
                                         one.accessor(),
                                         "",
                                         false,
+                                        null,
                                         null))
                         .toList();
         ReloadPlan large =
@@ -199,6 +200,7 @@ class RunIndexTest {
                         null,
                         clusterId,
                         "",
+                        List.of(),
                         List.of()),
                 plan.checks());
     }

@@ -91,6 +91,7 @@ final class Samples {
                         null,
                         "",
                         "",
+                        List.of(),
                         List.of()),
                 new ReloadChoice(
                         new ReloadTarget.OfMounts(List.of(kv)), ReloadScope.GLOBAL, Pace.CAREFUL),
@@ -104,6 +105,7 @@ final class Samples {
                                 "",
                                 "",
                                 false,
+                                null,
                                 null),
                         new PlannedMount(
                                 MountPath.auth("corp"),
@@ -114,6 +116,7 @@ final class Samples {
                                 "",
                                 "",
                                 false,
+                                null,
                                 null),
                         new PlannedMount(
                                 MountPath.secret("kv"),
@@ -124,6 +127,7 @@ final class Samples {
                                 "",
                                 "",
                                 false,
+                                null,
                                 null),
                         new PlannedMount(
                                 MountPath.secret("odd"),
@@ -134,6 +138,7 @@ final class Samples {
                                 "",
                                 "",
                                 false,
+                                null,
                                 null)),
                 List.of(
                         new PlannedNode("bao-0", zero, NodeRole.ACTIVE, null),
@@ -196,7 +201,8 @@ final class Samples {
                 new ReloadEvent.Reported(
                         13,
                         AT,
-                        new ReloadStatus(List.of(new ReloadStatus.Report("id-7", "it failed")))),
+                        new ReloadStatus(List.of(new ReloadStatus.Report("id-7", "it failed"))),
+                        null),
                 new ReloadEvent.Stopped(
                         14, AT, Cause.BAD_SIGN, "A mount is down.", Stop.Code.OTHER),
                 closed(15),

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Check;
+import dev.reseat.reload.EarlierRun;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadChoice;
@@ -217,9 +218,16 @@ class StoredJsonTest {
                         "hello_1a2b",
                         "",
                         false,
-                        new TestRead("hello/info"));
+                        new TestRead("hello/info"),
+                        null);
         ReloadPlan p = Samples.plan();
-        return Plans.with(p, p.choice(), List.of(told), List.of(), p.interrupted(), p.checks());
+        EarlierRun earlier =
+                EarlierRun.of(
+                        p,
+                        new Verdict(Verdict.Word.FAILED, "It failed.", ""),
+                        List.of(new TestRead("hello/info")));
+        return Plans.with(p, p.choice(), List.of(told), List.of(), p.interrupted(), p.checks())
+                .continuing(List.of(earlier));
     }
 
     @Test
@@ -451,6 +459,7 @@ class StoredJsonTest {
                         new Tunnel.Kubernetes("prod", "vault", "bao-0"),
                         "cluster-id",
                         "jump",
+                        List.of(),
                         List.of()),
                 p.checks());
     }

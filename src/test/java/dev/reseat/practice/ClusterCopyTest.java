@@ -46,7 +46,7 @@ class ClusterCopyTest extends OnPracticeCluster {
         assertEquals("v1.0.0", running(third), "it starts as the real one runs");
 
         asker.post(active, "sys/plugins/reload/backend", RELOAD);
-        cluster.state().followed().join();
+        FollowingStandbys.await(cluster);
         assertEquals("v1.1.0", running(cluster.addresses().get(1)));
         assertEquals(404, asker.get(third, "auth/staff/info").status());
 

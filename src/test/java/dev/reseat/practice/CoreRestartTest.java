@@ -27,7 +27,7 @@ class CoreRestartTest extends OnPracticeCluster {
     }
 
     private void awaitStandbys() {
-        cluster.state().followed().join();
+        FollowingStandbys.await(cluster);
     }
 
     private Asker.Reply probe(Node node, String mount) {

@@ -57,7 +57,7 @@ class ReloadOnNodesTest extends OnPracticeCluster {
                 running(cluster),
                 "the answer comes when the active node is done");
         standbys.forEach(ReloadOnNodesTest::releaseStarts);
-        cluster.state().followed().join();
+        FollowingStandbys.await(cluster);
         assertEquals(List.of("v0.9.2", "v0.9.2", "v0.9.2", "v0.9.2", "v0.9.2"), running(cluster));
     }
 
@@ -94,7 +94,7 @@ class ReloadOnNodesTest extends OnPracticeCluster {
         soon(() -> running(cluster.addresses().get(4)).equals("v0.9.2"));
         assertEquals("v0.9.1", running(slow.address()));
         releaseStarts(slow);
-        cluster.state().followed().join();
+        FollowingStandbys.await(cluster);
         assertEquals("v0.9.2", running(slow.address()));
     }
 
@@ -117,7 +117,7 @@ class ReloadOnNodesTest extends OnPracticeCluster {
         var cluster = start(SimulatedServer.VAULT_ENTERPRISE_1_19, BadDay.ONE_NODE_FAILING);
         var reply = asker.post(cluster.activeAddress(), RELOAD, GLOBAL);
         assertEquals(202, reply.status());
-        cluster.state().followed().join();
+        FollowingStandbys.await(cluster);
         var id = reply.data().get("reload_id").asString();
         var results =
                 asker.get(cluster.activeAddress(), RELOAD + "/status?reload_id=" + id)

@@ -65,7 +65,7 @@ final class TranscriptPlayer implements AutoCloseable {
     /// The recorder waited for a fixed time until standbys had followed a reload. Here the test can wait for the event
     /// itself.
     private void standbysFollow() {
-        cluster.state().followed().join();
+        FollowingStandbys.await(cluster);
     }
 
     private static void change(Node node, String action, JsonNode details) {

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.client.HttpSignIn;
 import dev.reseat.fakes.FakeKeychain;
+import dev.reseat.fakes.TestSignIn;
 import dev.reseat.practice.BadDay;
 import dev.reseat.practice.PracticeCluster;
 import dev.reseat.practice.SimulatedServer;
@@ -17,7 +17,6 @@ import dev.reseat.vault.signin.SignIn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,7 +76,7 @@ class ConnectionAccessTest {
                     new ConnectionAccess(
                             saved, new EnteredSecrets("", "", Map.of()), environment());
             SignIn.Outcome outcome =
-                    new HttpSignIn(Clock.systemUTC(), Optional::empty)
+                    TestSignIn.plain()
                             .signIn(
                                     kept.complete(access.server(), saved),
                                     kept.complete(access.login(), saved),

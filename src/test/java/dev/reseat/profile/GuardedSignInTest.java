@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.client.HttpSignIn;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.ForwardedPort;
+import dev.reseat.fakes.TestSignIn;
 import dev.reseat.profile.GuardedSignIn.Entered;
 import dev.reseat.profile.GuardedSignIn.OtherCluster;
 import dev.reseat.vault.address.NodeAddress;
@@ -15,12 +15,10 @@ import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.signin.OfferedSettings;
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -71,10 +69,7 @@ class GuardedSignInTest {
         boolean isSaved = saved.stream().anyMatch(s -> s.name().equals(used.name()));
         GuardedSignIn.Result result =
                 new GuardedSignIn(
-                                new HttpSignIn(InstantSource.system(), Optional::empty),
-                                new KnownClusters(saved, store),
-                                used,
-                                isSaved)
+                                TestSignIn.plain(), new KnownClusters(saved, store), used, isSaved)
                         .signIn(
                                 access.server(),
                                 access.login(),

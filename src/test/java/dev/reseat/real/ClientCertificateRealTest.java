@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.client.HttpSignIn;
+import dev.reseat.fakes.TestSignIn;
 import dev.reseat.real.fixtures.LoginServer;
 import dev.reseat.servers.Await;
 import dev.reseat.servers.DevServer;
@@ -26,10 +26,8 @@ import dev.reseat.vault.signin.SignIn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -115,7 +113,7 @@ class ClientCertificateRealTest {
                         new TlsSettings(authority.certificate(), own),
                         false,
                         Route.USUAL);
-        return new HttpSignIn(InstantSource.system(), Optional::empty)
+        return TestSignIn.plain()
                 .signIn(address, new Login(AuthMethod.CERT, mount, "", ""), LoginServer.NOBODY);
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.client.HttpSignIn;
 import dev.reseat.fakes.Example;
+import dev.reseat.fakes.TestSignIn;
 import dev.reseat.fakes.TokenSignIn;
 import dev.reseat.real.fixtures.Operator;
 import dev.reseat.servers.DevServer;
@@ -27,9 +28,7 @@ import dev.reseat.vault.signin.SignIn.Greeting;
 import dev.reseat.vault.signin.SignIn.Outcome;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,8 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Connecting where the answer depends on the real server. `GreetingTest` and `TlsCasesTest` have the other failures.
 @SharedCluster
 class NotConnectedRealTest {
-    private static final HttpSignIn SIGN_IN =
-            new HttpSignIn(InstantSource.system(), Optional::empty);
+    private static final HttpSignIn SIGN_IN = TestSignIn.plain();
 
     @TempDir private static Path folder = Path.of("");
 

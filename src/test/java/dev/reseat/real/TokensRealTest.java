@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.client.HttpSignIn;
+import dev.reseat.fakes.TestSignIn;
 import dev.reseat.fakes.TokenSignIn;
 import dev.reseat.real.fixtures.Findings;
 import dev.reseat.real.fixtures.Operator;
@@ -27,9 +27,7 @@ import dev.reseat.vault.signin.SignIn;
 import dev.reseat.vault.snapshot.TokenFacts;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -93,7 +91,7 @@ class TokensRealTest {
         String token = Tokens.with(server.api(), "reader", READER, Map.of("num_uses", 1));
         SignIn.Outcome outcome =
                 TokenSignIn.with(
-                        new HttpSignIn(InstantSource.system(), Optional::empty),
+                        TestSignIn.plain(),
                         Operator.server(server.node().address()),
                         new Token(token));
         assertInstanceOf(

@@ -24,6 +24,7 @@ class ChangeTextTest {
                                 "",
                                 "",
                                 false,
+                                null,
                                 null))
                 .text();
     }

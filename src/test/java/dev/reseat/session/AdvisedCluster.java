@@ -9,9 +9,11 @@ import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.LivingCluster;
 import dev.reseat.fakes.MemoryJournal;
 import dev.reseat.fakes.Plans;
+import dev.reseat.history.RunReports;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
@@ -24,9 +26,12 @@ import dev.reseat.reload.adviser.NextSteps.Offer;
 import dev.reseat.reload.execute.RunExecution;
 import dev.reseat.reload.execute.Runner;
 import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.ReportFormat;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.traits.ServerTraits;
 import java.time.Duration;
@@ -75,10 +80,27 @@ public final class AdvisedCluster {
     }
 
     Session session() {
+        return session(FakeRuns.willing());
+    }
+
+    /// Returns a plan as a session would start it.
+    ReloadPlan approved(ReloadPlan plan) {
+        FakeRuns fake = FakeRuns.willing();
+        StartResult result =
+                session(fake).apply(Approval.of(plan), SecretValues.NONE, _ -> {}, () -> true);
+        assertEquals(1, fake.started().size(), result::toString);
+        return fake.started().getFirst();
+    }
+
+    String newestReport() {
+        return new RunReports().render(stored.getFirst(), ReportFormat.MARKDOWN);
+    }
+
+    private Session session(FakeRuns fake) {
         return Session.open(
                 Example.connection(
                         cluster, "prod", Environment.STAGING, Plans.CONNECTION.address()),
-                remembering(FakeRuns.willing()).asking(clock),
+                remembering(fake).asking(clock),
                 clock::now,
                 (_, _) -> Optional.empty());
     }
@@ -131,6 +153,34 @@ public final class AdvisedCluster {
         stored.addFirst(new Journal.Stored(plan, journal.events()));
         clock.set(Duration.ofMinutes(1));
         return runs.getLast();
+    }
+
+    /// Removes a build from the catalog, and registers it again with a recorded run.
+    void recordRegistration(PluginBuild build) {
+        cluster.unregister(build);
+        ReloadPlan plan =
+                session()
+                        .plan(
+                                ChoiceBuilder.of(
+                                        new ReloadTarget.CatalogEntry(
+                                                PluginType.SECRET,
+                                                "docs",
+                                                build,
+                                                false,
+                                                "docs",
+                                                0,
+                                                List.of(),
+                                                "")));
+        List<ReloadEvent> events = new ArrayList<>();
+        FakeRuns fake = FakeRuns.willing().at(clock.now());
+        fake.start(plan, p -> p.run().newest().ifPresent(events::add));
+        fake.sent(0).done(0).closed();
+        stored.addFirst(new Journal.Stored(plan, events));
+        cluster.registerAll();
+    }
+
+    void pass(Duration time) {
+        clock.set(time);
     }
 
     static List<ManualStep.Kind> kinds(List<ManualStep> steps) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.vault.PluginErrorGuide.Request;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.traits.Product;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -76,12 +77,16 @@ class PluginErrorGuideTest {
                     dial tcp: lookup db.internal: no such host | can’t reach
                     """)
     void aKnownTextIsExplainedByItsCause(String words, String cause) {
-        String said = PluginErrorGuide.explain(words, Product.OPENBAO).orElseThrow().cause();
+        String said =
+                PluginErrorGuide.explain(words, Product.OPENBAO, List.of()).orElseThrow().cause();
         assertTrue(said.contains(cause), said);
 
         String withBlanks = words.replaceAll("/(opt|tmp)/", "/Jörg Müller/");
         assertEquals(
-                said, PluginErrorGuide.explain(withBlanks, Product.OPENBAO).orElseThrow().cause());
+                said,
+                PluginErrorGuide.explain(withBlanks, Product.OPENBAO, List.of())
+                        .orElseThrow()
+                        .cause());
     }
 
     @ParameterizedTest
@@ -104,7 +109,9 @@ class PluginErrorGuideTest {
     void theCommandNamesTheProgramOfThatNode() {
         assertTrue(
                 PluginErrorGuide.explain(
-                                "fork/exec /opt/plugins/corp: permission denied", Product.OPENBAO)
+                                "fork/exec /opt/plugins/corp: permission denied",
+                                Product.OPENBAO,
+                                List.of())
                         .orElseThrow()
                         .cure()
                         .startsWith("On that node: chmod 755 /opt/plugins/corp."));
@@ -116,6 +123,7 @@ class PluginErrorGuideTest {
                 PluginErrorGuide.explain(
                                 "checksums did not match",
                                 Product.OPENBAO,
+                                List.of(),
                                 new NodeAddress("https://bao-0:8200"),
                                 Optional.of("corp_v2"))
                         .orElseThrow()
@@ -127,7 +135,7 @@ class PluginErrorGuideTest {
     void commandsAreThoseOfTheServer() {
         String words = "plugin not found in the catalog";
         for (Product product : Product.values()) {
-            String cure = PluginErrorGuide.explain(words, product).orElseThrow().cure();
+            String cure = PluginErrorGuide.explain(words, product, List.of()).orElseThrow().cure();
             assertTrue(cure.contains(product.program() + " plugin register"), cure);
         }
     }
@@ -135,19 +143,23 @@ class PluginErrorGuideTest {
     @Test
     void aStepDownIsNoCommandThatWouldHitTheClusterOfTheShell() {
         String words = "cannot write to storage during setup";
-        String cure = PluginErrorGuide.explain(words, Product.OPENBAO).orElseThrow().cure();
+        String cure =
+                PluginErrorGuide.explain(words, Product.OPENBAO, List.of()).orElseThrow().cure();
         assertTrue(cure.startsWith("Let another node lead") && !cure.contains("operator"), cure);
     }
 
     @Test
     void nothingIsInventedForUnknownWords() {
-        assertEquals(Optional.empty(), PluginErrorGuide.explain("no database", Product.OPENBAO));
+        assertEquals(
+                Optional.empty(),
+                PluginErrorGuide.explain("no database", Product.OPENBAO, List.of()));
     }
 
     private static String after(Request request, String words) {
         return PluginErrorGuide.explain(
                         words,
                         Product.OPENBAO,
+                        List.of(),
                         new NodeAddress("https://vault-0:8200"),
                         Optional.empty(),
                         request)
@@ -222,5 +234,19 @@ class PluginErrorGuideTest {
         assertTrue(PluginErrorGuide.mayBePluginsOwn(own));
         assertTrue(PluginErrorGuide.mayBePluginsOwn("no database"));
         assertFalse(PluginErrorGuide.mayBePluginsOwn(missing));
+    }
+
+    @Test
+    void aCauseNamesItsNodes() {
+        assertEquals("The file on bao-1 isn’t the one that is registered.", causeOn("bao-1"));
+        assertEquals(
+                "The file on each of bao-1, bao-2 isn’t the one that is registered.",
+                causeOn("bao-1", "bao-2"));
+    }
+
+    private static String causeOn(String... nodes) {
+        return PluginErrorGuide.explain("checksums did not match", Product.OPENBAO, List.of(nodes))
+                .orElseThrow()
+                .cause();
     }
 }

@@ -106,9 +106,4 @@ public record ClusterState(
     public Map<String, Outcome> outcomes(String reloadId) {
         return reloads.computeIfAbsent(reloadId, key -> new ConcurrentHashMap<>());
     }
-
-    /// Completes when no standby follows a global reload any more.
-    public CompletableFuture<Void> followed() {
-        return CompletableFuture.allOf(following.toArray(CompletableFuture<?>[]::new));
-    }
 }

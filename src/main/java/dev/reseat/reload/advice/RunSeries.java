@@ -60,6 +60,21 @@ public record RunSeries(List<ReloadRun> runs) {
         return ending(ending(related(before, last)).withOtherVersions(before));
     }
 
+    /// Like [#of(List, ReloadRun)], with every run on the mounts of the series since it began. A repair shares no mount with the
+    /// run that continues after it.
+    static RunSeries withRepairs(List<ReloadRun> before, ReloadRun last) {
+        RunSeries series = of(before, last);
+        RunId first = series.runs.getFirst().plan().id();
+        Set<MountPath> mounts = series.paths();
+        Stream<ReloadRun> since =
+                before.stream()
+                        .dropWhile(r -> !r.plan().id().equals(first))
+                        .filter(r ->
+                                r.verdict().isPresent()
+                                        && !Collections.disjoint(planned(r), mounts));
+        return ending(Stream.concat(since, Stream.of(last)).toList());
+    }
+
     /// Adds the runs that have set another version on mounts of this series since it began. The way back of a canary gives up
     /// its move, although it may share no mount with the last run.
     private List<ReloadRun> withOtherVersions(List<ReloadRun> before) {
@@ -132,7 +147,7 @@ public record RunSeries(List<ReloadRun> runs) {
         ReloadChoice choice = next.plan().choice();
         boolean otherMove =
                 choice.changesVersions()
-                        && !WayBack.goesBack(choice)
+                        && !choice.goesBack()
                         && (current().stream().noneMatch(r -> setsTheSame(r, next))
                                 || startsFromAnotherVersion(next));
         return !otherMove && (AttentionNeeded.after(last()) || !last().finished() || leftWork());
@@ -277,7 +292,7 @@ public record RunSeries(List<ReloadRun> runs) {
 
     /// Returns true if the user has given up the move.
     public boolean wentBack() {
-        return runs.stream().anyMatch(r -> WayBack.goesBack(r.plan().choice()));
+        return runs.stream().anyMatch(r -> r.plan().choice().goesBack());
     }
 
     /// Returns true if the user has stopped the run that has left mounts to continue with, and all had gone well until then.
@@ -329,7 +344,7 @@ public record RunSeries(List<ReloadRun> runs) {
     /// Returns the runs since the user last went back, with that one.
     public List<ReloadRun> current() {
         int from = runs.size() - 1;
-        while (from > 0 && !WayBack.goesBack(runs.get(from).plan().choice())) {
+        while (from > 0 && !runs.get(from).plan().choice().goesBack()) {
             from--;
         }
         return runs.subList(from, runs.size());
@@ -342,7 +357,7 @@ public record RunSeries(List<ReloadRun> runs) {
                 after(run).filter(r -> setsTheSame(r, run)).map(Reach::planned).toList();
         Set<String> givenUp =
                 after(run)
-                        .filter(r -> WayBack.goesBack(r.plan().choice()))
+                        .filter(r -> r.plan().choice().goesBack())
                         .flatMap(r -> r.plan().mounts().stream())
                         .map(PlannedMount::plugin)
                         .collect(Collectors.toSet());

@@ -52,7 +52,7 @@ public final class WayBack {
         for (ReloadRun run : series.runs()) {
             ReloadPlan plan = run.plan();
             plan.choice().earlier().forEach(m -> moved.putIfAbsent(m.path(), m));
-            if (goesBack(plan.choice())) {
+            if (plan.choice().goesBack()) {
                 break;
             }
             BitSet set = run.mountsSet(StepState::touched);
@@ -97,11 +97,6 @@ public final class WayBack {
         return Optional.of(
                 "There is no way back to %s without a version. Register the old file with a version, then move to it."
                         .formatted(Plurals.some(plugins)));
-    }
-
-    /// Returns true if a choice sets a version on all of its mounts first, as only a way back does.
-    public static boolean goesBack(ReloadChoice choice) {
-        return choice.changesVersions() && !choice.byBatch();
     }
 
     /// Returns the mounts that a plan takes back to what they ran before their move.
@@ -220,7 +215,7 @@ public final class WayBack {
     private static void addStillSet(
             Map<To, Set<MountPath>> ways, RunSeries series, Assessment now, Catalog catalog) {
         ReloadRun first = series.runs().getFirst();
-        if (goesBack(first.plan().choice()) || AttentionNeeded.after(series.last())) {
+        if (first.plan().choice().goesBack() || AttentionNeeded.after(series.last())) {
             return;
         }
         Set<MountPath> reloaded = series.reloadedSince(first);

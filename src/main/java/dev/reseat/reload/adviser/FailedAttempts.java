@@ -2,7 +2,6 @@ package dev.reseat.reload.adviser;
 
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.advice.Repair;
-import dev.reseat.reload.advice.WayBack;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.ReloadResults;
@@ -49,7 +48,7 @@ final class FailedAttempts {
                 run,
                 results.succeeded(),
                 own.stream().map(FailedAttempts::spot).collect(Collectors.toSet()));
-        if (WayBack.goesBack(run.plan().choice())) {
+        if (run.plan().choice().goesBack()) {
             suspected.clear();
         }
         for (FailedReload f : own) {

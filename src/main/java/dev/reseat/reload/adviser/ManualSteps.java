@@ -6,6 +6,7 @@ import dev.reseat.reload.advice.Unpinning;
 import dev.reseat.reload.adviser.ManualStep.Kind;
 import dev.reseat.reload.plan.ExpectedNodes;
 import dev.reseat.reload.plan.FileChecks;
+import dev.reseat.reload.state.Damage;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.Namespace;
@@ -19,6 +20,7 @@ import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Databases;
+import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.MissedVersion;
 import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.Node;
@@ -33,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// Says what the user does outside Reseat, as far as a reading of the cluster tells that.
@@ -227,6 +230,16 @@ record ManualSteps(Situation s) {
                 Kind.RELOAD_ELSEWHERE, text, List.of(), Optional.empty(), "", mounts, List.of());
     }
 
+    /// Stands in for the reload that ends a repair, where Reseat can't send that to each standby.
+    static ManualStep reloadRestarted(Set<MountPath> mounts) {
+        return new ManualStep(
+                Kind.RELOAD_ALL_NODES,
+                "If you have restarted a standby for the repair of %s, reload that at the standby’s own address. Until then it may respond without working. Reseat can’t do this or see it, and reminds you for 24 hours."
+                        .formatted(
+                                Plurals.some(
+                                        mounts.stream().sorted().map(MountPath::value).toList())));
+    }
+
     /// Names why no step can be planned, such as a token that has ended.
     Optional<ManualStep> unread() {
         ClusterSnapshot snapshot = s.now().snapshot();
@@ -283,15 +296,25 @@ record ManualSteps(Situation s) {
     /// Names the first cause that some mounts show. Empty if they show none: then a reload either helps or tells the cause.
     Optional<ManualStep> cause(List<Assessed> mounts) {
         Map<MountLocation, String> errors = new HashMap<>();
-        s.damage().places().stream()
-                .filter(p -> !Probe.Down.noBackend(p.words()))
-                .forEach(p -> errors.putIfAbsent(p.mount(), p.words()));
-        s.now().failures().standing().forEach(f -> errors.putIfAbsent(f.mount(), f.words()));
+        Map<String, Set<String>> nodes = new HashMap<>();
+        for (Damage.Place place : s.damage().places()) {
+            if (!Probe.Down.noBackend(place.words())) {
+                errors.putIfAbsent(place.mount(), place.words());
+                nodes.computeIfAbsent(place.words(), _ -> new TreeSet<>()).add(place.node());
+            }
+        }
+        for (FailedReload failure : s.now().failures().standing()) {
+            errors.putIfAbsent(failure.mount(), failure.words());
+            Set<String> said = nodes.computeIfAbsent(failure.words(), _ -> new TreeSet<>());
+            if (failure.node().named()) {
+                said.add(failure.node().name());
+            }
+        }
         for (Assessed mount : mounts) {
             String error = errors.get(mount.location());
             if (error != null) {
                 String text =
-                        explain(error, mount)
+                        explain(error, List.copyOf(nodes.getOrDefault(error, Set.of())), mount)
                                 .map(PluginErrorGuide.Advice::sentences)
                                 .orElse(
                                         "Remove what has made %s fail. The server log may say more."
@@ -302,13 +325,15 @@ record ManualSteps(Situation s) {
         return Optional.empty();
     }
 
-    private Optional<PluginErrorGuide.Advice> explain(String error, Assessed mount) {
+    private Optional<PluginErrorGuide.Advice> explain(
+            String error, List<String> nodes, Assessed mount) {
         ClusterSnapshot snapshot = s.now().snapshot();
         Optional<Node> active = snapshot.active();
         if (active.isEmpty() || !(mount.next() instanceof NextStart.Row row)) {
-            return PluginErrorGuide.explain(error, s.traits().product());
+            return PluginErrorGuide.explain(error, s.traits().product(), nodes);
         }
         Optional<String> file = snapshot.catalog().known().flatMap(c -> c.file(row.plugin()));
-        return PluginErrorGuide.explain(error, s.traits().product(), active.get().asked(), file);
+        return PluginErrorGuide.explain(
+                error, s.traits().product(), nodes, active.get().asked(), file);
     }
 }

@@ -63,7 +63,8 @@ final class RunCures {
 
     private ManualStep before(List<AtNode> down) {
         ConnectionResult worst = down.getFirst().result();
-        String nodes = named(down.stream().map(AtNode::node).distinct().toList());
+        List<String> at = down.stream().map(AtNode::node).distinct().toList();
+        String nodes = named(at);
         if (worst.state() == ConnectionResult.State.CANNOT_CONNECT) {
             return new ManualStep(
                     Kind.REMOVE_CAUSE,
@@ -71,7 +72,7 @@ final class RunCures {
                             .formatted(worst.program()));
         }
         String advice =
-                PluginErrorGuide.explain(worst.words(), plan.traits().product())
+                PluginErrorGuide.explain(worst.words(), plan.traits().product(), at)
                         .map(Advice::sentences)
                         .orElse(lookInLog(nodes));
         return new ManualStep(
@@ -137,7 +138,7 @@ final class RunCures {
                         && mount.orElseThrow().changes();
         Optional<String> file = mount.flatMap(this::file);
         Optional<Advice> advice =
-                messages.stream().flatMap(w -> explain(w, file).stream()).findFirst();
+                messages.stream().flatMap(w -> explain(w, nodes, file).stream()).findFirst();
         if (!usual && advice.isEmpty()) {
             if (failures.loggedCause().isPresent()) {
                 return new ManualStep(
@@ -200,7 +201,7 @@ final class RunCures {
                                                         .formatted(
                                                                 named(nodes),
                                                                 names,
-                                                                folder.cure())))
+                                                                folder.cure(named(nodes)))))
                         .orElse(copy),
                 lacks ? nodes : List.of(),
                 needsSum && programs.size() == 1 ? wanted : Optional.empty(),
@@ -231,9 +232,10 @@ final class RunCures {
         return nodes.stream().map(PlannedNode::name).toList();
     }
 
-    private Optional<Advice> explain(String message, Optional<String> file) {
+    private Optional<Advice> explain(String message, List<String> nodes, Optional<String> file) {
         NodeAddress asked = plan.nodes().getFirst().asked();
-        return PluginErrorGuide.explain(message, plan.traits().product(), asked, file);
+        List<String> at = failures.nodesThatSaid(message, unsure(nodes) ? List.of() : nodes);
+        return PluginErrorGuide.explain(message, plan.traits().product(), at, asked, file);
     }
 
     private static String lookInLog(String nodes) {
@@ -241,11 +243,16 @@ final class RunCures {
     }
 
     private String named(List<String> nodes) {
-        List<String> suspects = run.reports().suspects();
-        if (nodes.isEmpty() || (!suspects.isEmpty() && nodes.containsAll(suspects))) {
+        if (unsure(nodes)) {
             return "each node that has failed";
         }
         return nodes.size() <= NAMED ? String.join(", ", nodes) : Plurals.of(nodes.size(), "node");
+    }
+
+    /// Returns true if a report without a name has told of the failure, so that these nodes are only suspects.
+    private boolean unsure(List<String> nodes) {
+        List<String> suspects = run.reports().suspects();
+        return nodes.isEmpty() || (!suspects.isEmpty() && nodes.containsAll(suspects));
     }
 
     /// Finds the name of the file that a mount should start.

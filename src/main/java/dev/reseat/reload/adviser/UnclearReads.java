@@ -33,7 +33,7 @@ final class UnclearReads {
         return Optional.of(
                 new ManualStep(
                         ManualStep.Kind.TRY_READ,
-                        "Read %s by hand, and continue only if that works. It worked before the reload, but Reseat has had no result since."
+                        "Read %s by hand, and continue only if that works. It worked before the reload, and the run got no result afterwards."
                                 .formatted(Plurals.some(reads))));
     }
 }

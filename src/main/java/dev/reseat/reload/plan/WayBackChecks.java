@@ -5,7 +5,6 @@ import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RiskKind;
-import dev.reseat.reload.advice.WayBack;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Plugin;
@@ -82,7 +81,7 @@ public final class WayBackChecks {
 
     /// A mount leaves two versions, which may differ: the one that it is set to, and the one that it runs.
     private Stream<Return> ofMounts(ReloadPlan plan, Stream<PlannedMount> mounts) {
-        boolean back = WayBack.goesBack(plan.choice());
+        boolean back = plan.choice().goesBack();
         return mounts.filter(PlannedMount::external)
                 .flatMap(m ->
                         Stream.of(

@@ -57,7 +57,8 @@ final class RehearsalLog implements AutoCloseable {
                                 from.kubernetes(),
                                 from.clusterId(),
                                 from.bastion(),
-                                from.nodeAddresses()),
+                                from.nodeAddresses(),
+                                List.of()),
                         new ReloadChoice(
                                 new ReloadTarget.Rehearsal(
                                         change.type(), change.plugin(), change.to(), mount.path()),

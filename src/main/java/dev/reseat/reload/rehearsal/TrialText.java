@@ -164,12 +164,7 @@ public final class TrialText {
             switch (t.outcome()) {
                 case Awaited _ -> {}
                 case Starts _ -> starts.add(t);
-                case Fails f ->
-                        add(
-                                fails,
-                                explained(f.words(), traits.product(), t.node().asked())
-                                        + (mayLeaveProcess(f.words()) ? PROCESS_LEFT : ""),
-                                t);
+                case Fails f -> add(fails, cause(f, List.of(), t, traits), t);
                 case CannotTell(String why) -> add(unknown, why, t);
             }
         }
@@ -180,16 +175,20 @@ public final class TrialText {
                         : traits.afterFailure() == AfterFailure.STAYS_DEAD
                                 ? ", so a reload would take its mounts down there. "
                                 : ". ";
-        fails.forEach((why, at) -> {
-            String text =
-                    build
-                            + " doesn’t start on "
-                            + names(at)
-                            + harm
-                            + crash(change, at, traits)
-                            + why;
-            checks.add(check(Check.Level.WARNING, Check.Code.FAILS_ON_NODE, text, at));
-        });
+        fails.values()
+                .forEach(at -> {
+                    Trial first = at.getFirst();
+                    List<String> nodes = at.stream().map(t -> t.node().name()).toList();
+                    String why = cause((Fails) first.outcome(), nodes, first, traits);
+                    String text =
+                            build
+                                    + " doesn’t start on "
+                                    + names(at)
+                                    + harm
+                                    + crash(change, at, traits)
+                                    + why;
+                    checks.add(check(Check.Level.WARNING, Check.Code.FAILS_ON_NODE, text, at));
+                });
         unknown.forEach((why, at) ->
                 checks.add(
                         check(
@@ -209,6 +208,11 @@ public final class TrialText {
                             starts));
         }
         return checks;
+    }
+
+    private static String cause(Fails failure, List<String> nodes, Trial at, ServerTraits traits) {
+        return explained(failure.words(), traits.product(), nodes, at.node().asked())
+                + (mayLeaveProcess(failure.words()) ? PROCESS_LEFT : "");
     }
 
     /// Names the standbys that such a mount can crash. Empty if there is none.
@@ -245,12 +249,14 @@ public final class TrialText {
     }
 
     /// Explains a server's words, or quotes their beginning.
-    public static String explained(String words, Product product, NodeAddress node) {
+    public static String explained(
+            String words, Product product, List<String> nodes, NodeAddress node) {
         String flat = OneLine.of(words);
         String quoted = flat.length() > QUOTED ? flat.substring(0, QUOTED) + "…" : flat;
         return PluginErrorGuide.explain(
                                 words,
                                 product,
+                                nodes,
                                 node,
                                 Optional.empty(),
                                 PluginErrorGuide.Request.REHEARSAL)

@@ -120,7 +120,7 @@ public final class ReloadRun {
         return plan;
     }
 
-    RulesVersion rules() {
+    public RulesVersion rules() {
         return rules;
     }
 
@@ -366,7 +366,7 @@ public final class ReloadRun {
     public boolean failsTest(CellRef place) {
         Cell cell = cells.at(place);
         return cell.tests()
-                .failure(plan.mounts().get(place.mount()))
+                .failure(plan.mounts().get(place.mount()), plan)
                 .filter(cell.state()::equals)
                 .isPresent();
     }

@@ -7,7 +7,7 @@ import dev.reseat.vault.traits.ServerTraits;
 /// stored with its verdict, so its report never changes. Every method returns true for [#CURRENT].
 public record RulesVersion(int version) {
     /// Raise this whenever the same events would give another cell or verdict.
-    public static final RulesVersion CURRENT = new RulesVersion(13);
+    public static final RulesVersion CURRENT = new RulesVersion(14);
 
     /// Returns true if a reading counts only together with a probe that answers. Earlier rules trusted more and more readings.
     ///
@@ -65,5 +65,10 @@ public record RulesVersion(int version) {
     /// Returns true if a line that a healthy node has logged too is no cause of a failure.
     boolean ignoresSharedErrors() {
         return version >= 12;
+    }
+
+    /// Returns true if a report's causes name their nodes.
+    public boolean namesNodesInCauses() {
+        return version >= 14;
     }
 }

@@ -1,6 +1,7 @@
 package dev.reseat.reload.state;
 
 import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.ReloadPlan;
 import dev.reseat.vault.answer.TestResult;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -32,12 +33,34 @@ public record TestComparison(@Nullable TestResult before, @Nullable TestResult a
                 && (after == null || after instanceof TestResult.Unclear);
     }
 
+    /// Returns true if the read worked before, and wasn't seen working since.
+    public boolean lost() {
+        return before instanceof TestResult.Works && !stillWorks();
+    }
+
     /// The state of a mount whose read worked before and now fails. Empty otherwise.
-    Optional<CellState> failure(PlannedMount mount) {
-        return before instanceof TestResult.Works && after instanceof TestResult.Fails(_, var words)
+    Optional<CellState> failure(PlannedMount mount, ReloadPlan plan) {
+        if (!(after instanceof TestResult.Fails(_, var words))) {
+            return Optional.empty();
+        }
+        if (before instanceof TestResult.Works) {
+            return Optional.of(
+                    new CellState.Failed(
+                            mount.testRead() + " worked before and now fails: " + words));
+        }
+        // A way back has to reach all its mounts, also if the read fails for another reason.
+        boolean unrepaired =
+                !plan.choice().goesBack()
+                        && plan.origin().continues().stream()
+                                .anyMatch(run ->
+                                        run.lostReads().stream()
+                                                .anyMatch(read -> read.equals(mount.testRead())));
+        return unrepaired
                 ? Optional.of(
                         new CellState.Failed(
-                                mount.testRead() + " worked before and now fails: " + words))
+                                mount.testRead()
+                                        + " worked before an earlier reload and still fails: "
+                                        + words))
                 : Optional.empty();
     }
 }

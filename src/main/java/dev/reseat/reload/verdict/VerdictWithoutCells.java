@@ -113,7 +113,12 @@ final class VerdictWithoutCells {
                         ? "The active node checks a registration. "
                         : "";
         return PluginErrorGuide.explain(
-                        failed.words(), plan.traits().product(), asked, file, request)
+                        failed.words(),
+                        plan.traits().product(),
+                        List.of(plan.nodes().getFirst().name()),
+                        asked,
+                        file,
+                        request)
                 .map(advice -> where + advice.sentences())
                 .orElse("");
     }

@@ -57,8 +57,8 @@ public record ReleaseFolder(String path, String program) {
     }
 
     /// Tells how it gets to a node, as a sentence.
-    public String cure() {
-        return "Copy the whole folder %s to the plugin directory of that node, with its metadata and signatures. Without them, the node can’t become active."
-                .formatted(path);
+    public String cure(String node) {
+        return "Copy the whole folder %s to the plugin directory of %s, with its metadata and signatures. Without them, the node can’t become active."
+                .formatted(path, node);
     }
 }

@@ -26,7 +26,7 @@ record Conclusion(Evidence e) {
             case MountState.Down d
                     when !d.tainted() && e.assessed().next() instanceof NextStart.NoRow gone ->
                     gone.missing() + " isn’t in the catalog, so it can’t start.";
-            case MountState.Down _ -> adviceWhenDown();
+            case MountState.Down d -> adviceWhenDown(d.nodes());
             case MountState.CannotSave s -> s.why();
             case MountState.Differs d -> d.why();
             case MountState.FileReplaced f -> f.why();
@@ -40,14 +40,14 @@ record Conclusion(Evidence e) {
         };
     }
 
-    private String adviceWhenDown() {
+    private String adviceWhenDown(List<String> nodes) {
         Product product = e.traits().product();
         Optional<Node> active = e.snapshot().active();
         Optional<PluginErrorGuide.Advice> advice =
                 active.isPresent()
                         ? PluginErrorGuide.explain(
-                                e.serverError(), product, active.get().asked(), file())
-                        : PluginErrorGuide.explain(e.serverError(), product);
+                                e.serverError(), product, nodes, active.get().asked(), file())
+                        : PluginErrorGuide.explain(e.serverError(), product, nodes);
         return advice.map(PluginErrorGuide.Advice::sentences)
                 .orElse("The server reports this error.");
     }

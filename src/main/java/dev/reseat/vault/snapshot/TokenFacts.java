@@ -25,12 +25,6 @@ public record TokenFacts(
         policies = List.copyOf(policies);
     }
 
-    /// Creates the facts of a token whose origin is unknown.
-    public TokenFacts(
-            String displayName, List<String> policies, @Nullable Instant expires, int usesLeft) {
-        this(displayName, policies, expires, usesLeft, Namespace.ROOT, "");
-    }
-
     /// Returns true if a sign-in at this auth mount has issued it. No mount lies below another, so a prefix decides.
     public boolean cameFrom(MountLocation mount) {
         return mount.path().isAuth()

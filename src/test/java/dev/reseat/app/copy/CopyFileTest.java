@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.app.PracticeHost;
-import dev.reseat.client.HttpSignIn;
 import dev.reseat.fakes.SampleCluster;
+import dev.reseat.fakes.TestSignIn;
 import dev.reseat.fakes.TokenSignIn;
 import dev.reseat.practice.ClusterCopy;
 import dev.reseat.practice.SimulatedServer;
@@ -23,7 +23,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -191,11 +190,7 @@ class CopyFileTest {
         try (PracticeHost practice = new PracticeHost()) {
             Practice.Started.At at =
                     assertInstanceOf(Practice.Started.At.class, practice.start(file));
-            SignIn.Outcome outcome =
-                    TokenSignIn.with(
-                            new HttpSignIn(InstantSource.system(), Optional::empty),
-                            at.server(),
-                            at.token());
+            SignIn.Outcome outcome = TokenSignIn.with(TestSignIn.plain(), at.server(), at.token());
             try (Cluster cluster =
                     assertInstanceOf(SignIn.Outcome.SignedIn.class, outcome).cluster()) {
                 assertInstanceOf(

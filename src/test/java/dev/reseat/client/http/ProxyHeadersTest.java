@@ -11,6 +11,7 @@ import dev.reseat.client.RawServer;
 import dev.reseat.client.Reloads;
 import dev.reseat.client.VaultDouble;
 import dev.reseat.fakes.Example;
+import dev.reseat.fakes.TestSignIn;
 import dev.reseat.fakes.TokenSignIn;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.ExtraHeaders;
@@ -25,10 +26,8 @@ import dev.reseat.vault.signin.SignIn.Greeting;
 import dev.reseat.vault.signin.SignIn.Outcome;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +38,7 @@ class ProxyHeadersTest {
     private static final String NAME = "X-Access";
     private static final String SECRET = "key-of-the-proxy";
 
-    private final HttpSignIn signIn = new HttpSignIn(InstantSource.system(), Optional::empty);
+    private final HttpSignIn signIn = TestSignIn.plain();
 
     private static ServerAddress behindProxy(NodeAddress at) {
         ExtraHeaders headers = new ExtraHeaders(Map.of(NAME, SECRET));

@@ -3,11 +3,11 @@ package dev.reseat.client.login;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import dev.reseat.client.HttpSignIn;
 import dev.reseat.client.RawServer;
 import dev.reseat.client.Replay;
 import dev.reseat.client.VaultDouble;
 import dev.reseat.fakes.Example;
+import dev.reseat.fakes.TestSignIn;
 import dev.reseat.fakes.TokenSignIn;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.ExtraHeaders;
@@ -19,9 +19,7 @@ import dev.reseat.vault.address.Token;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.signin.SignIn.Outcome;
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -118,7 +116,7 @@ class AddressFallbackTest {
     private static Outcome signIn(NodeAddress... entered) {
         List<NodeAddress> all = List.of(entered);
         return TokenSignIn.with(
-                new HttpSignIn(InstantSource.system(), Optional::empty),
+                TestSignIn.plain(),
                 new ServerAddress(
                         all.getFirst(),
                         Namespace.ROOT,

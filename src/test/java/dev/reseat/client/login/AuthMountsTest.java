@@ -4,16 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.client.AuthServer;
-import dev.reseat.client.HttpSignIn;
 import dev.reseat.client.VaultDouble;
+import dev.reseat.fakes.TestSignIn;
 import dev.reseat.vault.signin.AuthMethod;
 import dev.reseat.vault.signin.AuthMount;
 import dev.reseat.vault.signin.Login;
 import dev.reseat.vault.signin.SignIn.Outcome;
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -23,8 +21,7 @@ class AuthMountsTest {
     private static List<AuthMount> read(String mounts) throws IOException {
         try (AuthServer server = new AuthServer()) {
             server.on("sys/internal/ui/mounts", "{\"data\":{\"auth\":{" + mounts + "}}}");
-            return new HttpSignIn(InstantSource.system(), Optional::empty)
-                    .authMounts(server.address());
+            return TestSignIn.plain().authMounts(server.address());
         }
     }
 
@@ -60,8 +57,7 @@ class AuthMountsTest {
                             new AuthMount(AuthMethod.OIDC, "jwt", ""),
                             new AuthMount(AuthMethod.JWT, "", ""),
                             new AuthMount(AuthMethod.JWT, "ci", "")),
-                    new HttpSignIn(InstantSource.system(), Optional::empty)
-                            .authMounts(server.address()));
+                    TestSignIn.plain().authMounts(server.address()));
         }
     }
 

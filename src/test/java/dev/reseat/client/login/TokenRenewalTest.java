@@ -3,14 +3,13 @@ package dev.reseat.client.login;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.reseat.client.AuthServer;
-import dev.reseat.client.HttpSignIn;
 import dev.reseat.client.Reloads;
 import dev.reseat.client.VaultDouble;
+import dev.reseat.fakes.TestSignIn;
 import dev.reseat.fakes.TokenSignIn;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.Token;
 import dev.reseat.vault.signin.SignIn.Outcome;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +50,7 @@ class TokenRenewalTest {
     private Cluster signIn(String token) {
         Outcome outcome =
                 TokenSignIn.with(
-                        new HttpSignIn(InstantSource.system(), () -> Optional.of(new Token(file))),
+                        TestSignIn.offering(() -> Optional.of(new Token(file))),
                         server.address(),
                         new Token(token));
         asked.clear();

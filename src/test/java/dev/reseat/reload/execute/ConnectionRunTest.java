@@ -32,6 +32,7 @@ import dev.reseat.reload.Verdict;
 import dev.reseat.reload.plan.CheckedPlans;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.Part;
@@ -303,8 +304,15 @@ class ConnectionRunTest {
             ScriptedCluster cluster = cluster(plan, NEW).lists(snapshot);
             // Reading the pin takes uses too.
             AtomicInteger left = new AtomicInteger(200);
-            cluster.token(
-                    () -> known(new TokenFacts("ann", List.of(), null, left.getAndSet(uses))));
+            cluster.token(() ->
+                    known(
+                            new TokenFacts(
+                                    "ann",
+                                    List.of(),
+                                    null,
+                                    left.getAndSet(uses),
+                                    Namespace.ROOT,
+                                    "")));
 
             stage.run(cluster, plan);
 

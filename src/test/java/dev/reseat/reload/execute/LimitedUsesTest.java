@@ -20,6 +20,7 @@ import dev.reseat.reload.SimulatedRun;
 import dev.reseat.reload.Stop;
 import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.Mount;
@@ -38,7 +39,7 @@ class LimitedUsesTest {
     private final SimulatedRun stage = new SimulatedRun();
 
     private static Part<TokenFacts> token(int uses) {
-        return Example.known(new TokenFacts("ann", List.of(), null, uses));
+        return Example.known(new TokenFacts("ann", List.of(), null, uses, Namespace.ROOT, ""));
     }
 
     /// @param byBatch false to set both versions before the first reload, as the way back does

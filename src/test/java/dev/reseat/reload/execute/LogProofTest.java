@@ -75,6 +75,7 @@ class LogProofTest {
                                         "docs_" + p.mounts().indexOf(m),
                                         "",
                                         false,
+                                        null,
                                         null))
                         .toList();
         return new ReloadPlan(

@@ -25,6 +25,7 @@ import dev.reseat.reload.Verdict;
 import dev.reseat.reload.Verdict.Word;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
@@ -210,7 +211,8 @@ class RunnerGateTest {
     @Test
     void tokenThatTheServerAcceptsIsNotEndedByTheClockHere() throws Exception {
         ReloadPlan plan = global(1);
-        TokenFacts endedByThisClock = new TokenFacts("ann", List.of(), Example.START, 0);
+        TokenFacts endedByThisClock =
+                new TokenFacts("ann", List.of(), Example.START, 0, Namespace.ROOT, "");
         ReloadRun run = stage.run(stage.cluster(plan).token(() -> known(endedByThisClock)), plan);
 
         assertEquals(Word.VERIFIED, word(run));

@@ -19,6 +19,7 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.SimulatedRun;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.Verdict.Word;
+import dev.reseat.reload.advice.ContinuedRuns;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.adviser.ManualStep;
@@ -26,11 +27,14 @@ import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.EventText;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.session.CheckedRun;
 import dev.reseat.vault.TestRead;
 import dev.reseat.vault.answer.TestResult;
 import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.snapshot.Assessment;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,7 +70,8 @@ class TestReadRunTest {
                                         false,
                                         m.path().value().equals("docs-0/")
                                                 ? new TestRead("docs-0/config")
-                                                : null))
+                                                : null,
+                                        null))
                         .toList();
         return Plans.with(p, p.choice(), tested, p.steps(), p.interrupted(), p.checks());
     }
@@ -114,6 +119,25 @@ class TestReadRunTest {
         assertTrue(
                 verdict.beside().contains("No longer works: docs-0/config on bao-1."),
                 verdict.beside());
+    }
+
+    @Test
+    void aReadThatAnEarlierRunHasBrokenMustWorkAgainBeforeTheRestFollows() throws Exception {
+        ReloadPlan first = plan(3);
+        ReloadRun broken = run(stage.cluster(first), first, WORKS, FAILS);
+        ReloadPlan next = plan(3);
+        next = next.continuing(ContinuedRuns.of(next, List.of(broken)));
+        SimulatedRun later = new SimulatedRun();
+        ScriptedCluster cluster = later.cluster(next);
+        cluster.testing((_, _) -> FAILS);
+
+        ReloadRun run = later.run(cluster, next);
+
+        assertEquals(
+                new CellState.Failed(
+                        "docs-0/config worked before an earlier reload and still fails: no key"),
+                run.cells().at(0, 0).state());
+        assertEquals(1, cluster.sends().size());
     }
 
     @Test
@@ -258,6 +282,28 @@ class TestReadRunTest {
                         .recommended()
                         .filter(o -> o.kind() == NextStep.Kind.CONTINUE)
                         .isEmpty());
+    }
+
+    @Test
+    void aCommandLearnsWhichReadOnlyItsCheckHasSeenFailing() throws Exception {
+        ReloadRun run = checked(FAILS);
+        Assessment now = Assessment.of(Example.snapshot(BAO_2_7, List.of(), Plans.ROWS));
+        Function<TestResult, List<String>> found =
+                result ->
+                        new CheckedRun(
+                                        RunSeries.of(run),
+                                        List.of(
+                                                new ReloadEvent.Tested(
+                                                        1,
+                                                        Example.START,
+                                                        new ReloadEvent.CellRef(0, 1),
+                                                        result,
+                                                        0)),
+                                        now)
+                                .newFailures();
+
+        assertEquals(List.of("docs-0/config on bao-1 (no key)"), found.apply(FAILS));
+        assertEquals(List.of(), found.apply(UNCLEAR));
     }
 
     @Test

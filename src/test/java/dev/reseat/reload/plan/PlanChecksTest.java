@@ -101,12 +101,26 @@ class PlanChecksTest {
     @Test
     void tokenThatHasEndedOrEndsSoonOrHasFewUsesIsSaid() {
         ClusterSnapshot snapshot = tuned(BAO_2_7);
-        TokenFacts over = new TokenFacts("ann", List.of(), Example.START.minusSeconds(1), 0);
+        TokenFacts over =
+                new TokenFacts(
+                        "ann", List.of(), Example.START.minusSeconds(1), 0, Namespace.ROOT, "");
         TokenFacts soon =
-                new TokenFacts("ann", List.of(), Example.START.plus(Duration.ofSeconds(299)), 0);
+                new TokenFacts(
+                        "ann",
+                        List.of(),
+                        Example.START.plus(Duration.ofSeconds(299)),
+                        0,
+                        Namespace.ROOT,
+                        "");
         TokenFacts later =
-                new TokenFacts("ann", List.of(), Example.START.plus(Duration.ofMinutes(5)), 0);
-        TokenFacts few = new TokenFacts("ann", List.of(), null, 7);
+                new TokenFacts(
+                        "ann",
+                        List.of(),
+                        Example.START.plus(Duration.ofMinutes(5)),
+                        0,
+                        Namespace.ROOT,
+                        "");
+        TokenFacts few = new TokenFacts("ann", List.of(), null, 7, Namespace.ROOT, "");
 
         assertSays(local(snapshot.withToken(known(over))), WARNING, Code.TOKEN_EXPIRES);
         assertSays(local(snapshot.withToken(known(soon))), WARNING, Code.TOKEN_EXPIRES);

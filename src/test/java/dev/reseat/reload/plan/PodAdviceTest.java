@@ -93,6 +93,7 @@ class PodAdviceTest {
                 PluginErrorGuide.explain(
                                 "lstat /plugins/docs: no such file or directory",
                                 Product.OPENBAO,
+                                List.of(),
                                 pod("bao-1"),
                                 Optional.empty())
                         .orElseThrow()
@@ -102,6 +103,7 @@ class PodAdviceTest {
                 PluginErrorGuide.explain(
                                 "lstat /plugins/docs: no such file or directory",
                                 Product.OPENBAO,
+                                List.of(),
                                 SERVICE,
                                 Optional.empty())
                         .orElseThrow()

@@ -104,7 +104,10 @@ class SignedReleaseTest {
                 "error verifying checksum: open /opt/plugins/"
                         + FOLDER
                         + "/docs: no such file or directory";
-        String cure = PluginErrorGuide.explain(words, Product.VAULT_COMMUNITY).orElseThrow().cure();
+        String cure =
+                PluginErrorGuide.explain(words, Product.VAULT_COMMUNITY, List.of())
+                        .orElseThrow()
+                        .cure();
         assertTrue(cure.contains("whole folder " + FOLDER), cure);
     }
 }

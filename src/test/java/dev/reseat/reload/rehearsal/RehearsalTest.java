@@ -332,7 +332,10 @@ class RehearsalTest {
         for (String words : List.of("no license", "no license.")) {
             String text =
                     TrialText.explained(
-                            words, Product.OPENBAO, new NodeAddress("https://bao-0:8200"));
+                            words,
+                            Product.OPENBAO,
+                            List.of(),
+                            new NodeAddress("https://bao-0:8200"));
             assertTrue(text.startsWith("The server says: no license. It was tried"), text);
         }
     }
@@ -342,12 +345,17 @@ class RehearsalTest {
     void aFailureThatEnvironmentVariablesMayExplainSaysThatTheyWereLeftOut() {
         String exits = "plugin exited before we could connect";
         assertTrue(
-                TrialText.explained(exits, Product.OPENBAO, new NodeAddress("https://bao-0:8200"))
+                TrialText.explained(
+                                exits,
+                                Product.OPENBAO,
+                                List.of(),
+                                new NodeAddress("https://bao-0:8200"))
                         .contains("without environment variables"));
         assertFalse(
                 TrialText.explained(
                                 "checksums did not match",
                                 Product.OPENBAO,
+                                List.of(),
                                 new NodeAddress("https://bao-0:8200"))
                         .contains("without environment variables"));
     }
@@ -555,7 +563,8 @@ class RehearsalTest {
 
     @Test
     void nothingIsCreatedOnStandbysThatALimitedTokenCannotCheck() {
-        cluster.token(() -> Example.known(new TokenFacts("ann", List.of(), null, 1000)));
+        cluster.token(() ->
+                Example.known(new TokenFacts("ann", List.of(), null, 1000, Namespace.ROOT, "")));
 
         assertEquals(3, rehearse().stream().filter(CannotTell.class::isInstance).count());
         assertEquals(List.of(), cluster.sends());

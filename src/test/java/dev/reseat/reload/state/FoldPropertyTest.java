@@ -117,7 +117,7 @@ class FoldPropertyTest {
             } else if (kind == 7) {
                 next = new ReloadEvent.GivenUp(n, at, place, "15 s after the answer");
             } else if (kind == 8) {
-                next = new ReloadEvent.Reported(n, at, new ReloadStatus(List.of()));
+                next = new ReloadEvent.Reported(n, at, new ReloadStatus(List.of()), null);
             }
             events.add(next);
         }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.ui.state.DetailsTarget;
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.Part;
@@ -126,7 +127,8 @@ class NodeReportsModelTest extends DetailsSetup {
                 SampleCluster.full()
                         .withToken(
                                 new Part.Known<>(
-                                        new TokenFacts("alex", List.of("p"), null, 7),
+                                        new TokenFacts(
+                                                "alex", List.of("p"), null, 7, Namespace.ROOT, ""),
                                         SampleCluster.READ));
         snapshots.publish(counted);
         opening.open(CORP);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.SampleNodes;
 import dev.reseat.ui.kit.card.Fact;
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.Part;
@@ -87,7 +88,9 @@ class UptimeTest extends DetailsSetup {
     }
 
     private static Part<TokenFacts> withFewUses() {
-        return new Part.Known<>(new TokenFacts("operator", List.of(), null, 5), SampleCluster.READ);
+        return new Part.Known<>(
+                new TokenFacts("operator", List.of(), null, 5, Namespace.ROOT, ""),
+                SampleCluster.READ);
     }
 
     @Test

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.HandClock;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.ui.text.Tone;
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
@@ -150,7 +151,8 @@ class LiveModelTest {
                 SampleCluster.full()
                         .withToken(
                                 new Part.Known<>(
-                                        new TokenFacts("alex", List.of(), null, 7),
+                                        new TokenFacts(
+                                                "alex", List.of(), null, 7, Namespace.ROOT, ""),
                                         SampleCluster.READ)));
         pass(600);
         assertEquals(List.of(), asked);

@@ -3,7 +3,7 @@ package dev.reseat.ui.window;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.client.HttpSignIn;
+import dev.reseat.fakes.TestSignIn;
 import dev.reseat.ui.kit.Theme;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.window.fixtures.Headless;
@@ -16,9 +16,7 @@ import dev.reseat.vault.signin.OfferedSettings;
 import dev.reseat.vault.signin.OfferedSettings.Sourced;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.time.InstantSource;
 import java.util.Map;
-import java.util.Optional;
 import javafx.scene.Scene;
 import javafx.scene.text.Text;
 import mockwebserver3.Dispatcher;
@@ -103,8 +101,7 @@ class HugeNamesTest {
                         new Sourced<>(address, "BAO_ADDR"),
                         new Sourced<>(new Token("s.sample"), "BAO_TOKEN"),
                         null);
-        SampleWindow window =
-                SampleWindow.before(new HttpSignIn(InstantSource.system(), Optional::empty), offer);
+        SampleWindow window = SampleWindow.before(TestSignIn.plain(), offer);
         window.model.connect().signIn();
         assertEquals(
                 1, window.model.snapshots().shownProperty().get().orElseThrow().mounts().size());

@@ -182,7 +182,7 @@ record RehearsalCards(
                         .toArray(Action[]::new);
         String why =
                 TrialText.explained(
-                        words, plan.traits().product(), plan.nodes().getFirst().asked());
+                        words, plan.traits().product(), nodes, plan.nodes().getFirst().asked());
         return card(
                         before,
                         Tone.DANGER,

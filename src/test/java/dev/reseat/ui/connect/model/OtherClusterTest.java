@@ -4,15 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.client.HttpSignIn;
 import dev.reseat.fakes.ForwardedPort;
+import dev.reseat.fakes.TestSignIn;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.ui.connect.ConnectScreen;
 import dev.reseat.vault.signin.Environment;
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -23,8 +21,7 @@ class OtherClusterTest {
 
     private final ForwardedPort port = new ForwardedPort();
     private final ConnectScreen screen = new ConnectScreen();
-    private final ConnectModel model =
-            screen.model(new HttpSignIn(InstantSource.system(), Optional::empty));
+    private final ConnectModel model = screen.model(TestSignIn.plain());
 
     OtherClusterTest() throws IOException {
         port.leadTo("s");

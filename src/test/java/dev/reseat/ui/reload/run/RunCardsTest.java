@@ -385,7 +385,7 @@ public class RunCardsTest {
         assertEquals("1 mount failed", cards.getFirst().title());
         assertTrue(text(cards).contains("auth/corp/ still runs v0.9.1"), text(cards));
         assertEquals(Tone.NEUTRAL, cards.getFirst().tone(), "nobody lost a service");
-        assertTrue(text(cards).contains("1. That node didn’t find the program"), text(cards));
+        assertTrue(text(cards).contains("1. bao-0 didn’t find the program"), text(cards));
         assertTrue(text(cards).contains(words), "the server's own message");
         assertEquals(1, blue(cards).size());
     }
