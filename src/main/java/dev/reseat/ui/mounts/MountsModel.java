@@ -9,7 +9,6 @@ import dev.reseat.ui.table.Facet;
 import dev.reseat.ui.table.TableCells;
 import dev.reseat.ui.table.TableModel;
 import dev.reseat.ui.table.View;
-import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountFilter;
 import dev.reseat.ui.text.NodeNames;
@@ -83,7 +82,7 @@ public final class MountsModel {
                         .uncut(),
                 Column.words("state", "mounts.state", 142, MountRow::state)
                         .cells(TableCells.badge(MountRow::badge))
-                        .uncut(r -> r.badge().map(BadgeText::word).orElse(""))
+                        .narrowIfEmpty()
                         .filtered(MountRow::stateKind, Comparator.naturalOrder())
                         .worded(STATES)
                         .written(MountRow::stateWord),

@@ -169,6 +169,11 @@ public record Column<R>(
         return new Column<>(id, title, text, look, key, field, value, filterKey, words, drawn);
     }
 
+    /// Returns a copy that keeps its width, but is narrow while no row has a text.
+    public Column<R> narrowIfEmpty() {
+        return uncut(row -> text.apply(row).isEmpty() ? "" : "-");
+    }
+
     public boolean hasFilter() {
         return filterKey != null;
     }

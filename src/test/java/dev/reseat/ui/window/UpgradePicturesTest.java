@@ -12,7 +12,6 @@ import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.vault.plugins.MountPath;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import javafx.scene.control.ChoiceBox;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -86,9 +85,7 @@ class UpgradePicturesTest {
                         w -> {
                             w.model.detailsHistory().open(DETAILS);
                             w.press("#details-reload");
-                            ((ChoiceBox<?>) w.laidOut().lookup("#reload-pace"))
-                                    .getSelectionModel()
-                                    .selectLast();
+
                             w.press("#reload-review");
                         },
                         "bao-1 first"),

@@ -1,5 +1,6 @@
 package dev.reseat.ui.reload.plan;
 
+import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
@@ -198,6 +199,7 @@ public final class PlanSummary {
     /// Returns true if the confirmation should say [#how], because the rows alone would mislead.
     static boolean unusual(ReloadPlan plan) {
         return pins(plan)
+                || plan.says(Check.Code.STANDBYS_FIRST)
                 || (plan.choice().nodeByNode() && plan.atChosenNodes())
                 || plan.choice().pace() != Pace.CAREFUL
                 || !(plan.choice().target() instanceof ReloadTarget.OfMounts);
