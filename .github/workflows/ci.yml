@@ -20,18 +20,22 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-          cache: maven
       - if: matrix.part == 'verify'
         uses: actions/setup-go@v7
         with:
           go-version: stable
+          cache: false
       # Brings HashiCorp Vault for the tests.
       - if: matrix.part == 'verify'
         uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      # sudo would drop the folders of Go and micromamba from the PATH
-      - run: sudo -E env "PATH=$PATH" bash .ci/run ${{ matrix.part }}
+      # Root gets only the runner's tools. It keeps its own home, because Java takes that one whatever HOME says.
+      # So the actions' caches, which are in the runner's home, would stay empty.
+      - run: sudo -H env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run ${{ matrix.part }}
+      # the upload runs as the runner, and Reseat's data folders are private
+      - if: always()
+        run: sudo chown -R "$(id -u):$(id -g)" .
       - uses: actions/upload-artifact@v7
         if: always()
         with:
