@@ -28,7 +28,7 @@ as_admin() { inside setpriv --reuid 1000 --regid 1000 --clear-groups env -i HOME
     PATH=/usr/local/bin:/usr/bin:/bin DISPLAY="${DISPLAY:-}" BAO_ADDR="${BAO_ADDR:-}" BAO_TOKEN="${BAO_TOKEN:-}" "$@"; }
 install_deb() {
     cp "$1" "$root/tmp/reseat.deb"
-    inside apt-get install -y -qq --no-install-recommends /tmp/reseat.deb > "$work/apt.log" 2>&1 \
+    DEBIAN_FRONTEND=noninteractive inside apt-get install -y -qq --no-install-recommends /tmp/reseat.deb > "$work/apt.log" 2>&1 \
         || { tail -20 "$work/apt.log"; fail "apt did not install $1"; }
 }
 
