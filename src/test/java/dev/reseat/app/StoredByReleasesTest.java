@@ -218,7 +218,8 @@ class StoredByReleasesTest {
     @CsvSource({
         "6648a36d, 127.0.86.11, 4beb4476-7763-0664-b5d9-05249ed92204 2c645d72-dfd9-4f86-a56a-3be2f94478a2",
         "fb8749e4, 127.0.87.20, e3515db3-3901-82f3-dbf2-538274813181 461747ee-136a-a62c-e731-71371d3d91d7 15da08fa-9c2e-8542-2a09-1da8366d2d0c",
-        "bfa94c71, 127.0.85.11, 045216ba-c723-1dd0-2286-729bded24e69 c4078903-527b-4872-6579-347ddba5e597"
+        "bfa94c71, 127.0.85.11, 045216ba-c723-1dd0-2286-729bded24e69 c4078903-527b-4872-6579-347ddba5e597",
+        "a0cb0bdc, 127.1.81.11, 5752744a-1ec6-641f-fa14-e837ea2b461b e572608b-0b7b-d920-d9fd-4f842de69ee5"
     })
     void connectionsOfRealServersKeepTheirClusterIds(String commit, String last, String ids) {
         assertEquals(
@@ -383,15 +384,17 @@ class StoredByReleasesTest {
     /// `edd6dc3c` met real servers: rehearsals, good moves, failures with a second run, and a standby that lagged. Those of
     /// `6648a36d` add global reloads that fail on a standby, a load balancer, and a mock of Vault Enterprise. Those of
     /// `fb8749e4` go node by node, count the mock's reports, name shared processes, and have a standby that crashes. Those of
-    /// `bfa94c71` restart the user's own sign-in, move mounts in one request, and strand a neighbor. Each release has itself ended all
-    /// killed runs but the last.
+    /// `bfa94c71` restart the user's own sign-in, move mounts in one request, and strand a neighbor. Those of `a0cb0bdc`
+    /// share a file with a rival, repair mounts that are down on all nodes, and say what they couldn't check. Each release has itself
+    /// ended all killed runs but the last.
     @ParameterizedTest
     @CsvSource({
         "22f7d8b2, 7, " + KILLED,
         "edd6dc3c, 14, a409ead7",
         "6648a36d, 15, 761a1250",
         "fb8749e4, 21, 17085d24",
-        "bfa94c71, 11, b7254e5d"
+        "bfa94c71, 11, b7254e5d",
+        "a0cb0bdc, 22, 77f17155"
     })
     void runsReadAsTheyDid(String commit, int count, String killed) throws IOException {
         CommandUser user = new CommandUser(written(commit).state());
@@ -438,6 +441,8 @@ class StoredByReleasesTest {
     /// standby. On Vault, a mount and its neighbor couldn't initialize twice. On the mock, a report has an error and names no node.
     ///
     /// `bfa94c71`: On OpenBao, `billing/` is down on a standby. On Vault, it couldn't initialize, and `news/` has lost its version.
+    ///
+    /// `a0cb0bdc`: On Vault, `payroll/` couldn't initialize.
     @ParameterizedTest
     @CsvSource({
         "edd6dc3c, openbao, 6",
@@ -448,7 +453,8 @@ class StoredByReleasesTest {
         "fb8749e4, vault, 2",
         "fb8749e4, enterprise, 1",
         "bfa94c71, openbao, 1",
-        "bfa94c71, vault, 3"
+        "bfa94c71, vault, 3",
+        "a0cb0bdc, vault, 1"
     })
     void failuresThatStoodStillStand(String commit, String server, int count) throws IOException {
         JsonNode status = status(commit, server);
@@ -470,7 +476,8 @@ class StoredByReleasesTest {
         "fb8749e4, vault",
         "fb8749e4, enterprise",
         "bfa94c71, openbao",
-        "bfa94c71, vault"
+        "bfa94c71, vault",
+        "a0cb0bdc, vault"
     })
     void failuresThatStoodAreNotesAfterALateUpgrade(String commit, String server)
             throws IOException {
@@ -493,6 +500,24 @@ class StoredByReleasesTest {
         assertEquals(
                 List.of("zones/ on node-2"),
                 unanswered.stream()
+                        .map(f -> f.mount().path().value() + " on " + f.node().name())
+                        .toList());
+    }
+
+    /// `payroll/` was down on a standby when the window last looked. The killed run then took `zones/` down.
+    @Test
+    void aRunKilledAtItsFirstNodeStandsBesideAnEarlierFailure() throws IOException {
+        JsonNode status = status("a0cb0bdc", "openbao");
+        new CommandUser(folder).json("history").ends(0);
+
+        FailedReloads now = failures(status, Duration.ZERO, 1);
+
+        assertEquals(
+                Set.copyOf(StoodFailure.listedIn(status)),
+                StoodFailure.of(now.standing(), "a0cb0bdc"));
+        assertEquals(
+                List.of("zones/ on node-1"),
+                now.unanswered().stream()
                         .map(f -> f.mount().path().value() + " on " + f.node().name())
                         .toList());
     }
@@ -534,10 +559,15 @@ class StoredByReleasesTest {
         }
     }
 
+    private FailedReloads failures(JsonNode status, Duration later) throws IOException {
+        return failures(status, later, status.at("/counts/down").asInt());
+    }
+
     /// Opens a session on a cluster that is as the release last saw it: the nodes of its `status`, and the mounts in `seen`.
     ///
     /// @param later the time since then
-    private FailedReloads failures(JsonNode status, Duration later) throws IOException {
+    /// @param down how many mounts are down in `seen`
+    private FailedReloads failures(JsonNode status, Duration later, int down) throws IOException {
         String address = status.at("/connection/address").asString();
         JsonNode origin =
                 Files.readAllLines(folder.resolve("read/runs.jsonl")).stream()
@@ -565,7 +595,7 @@ class StoredByReleasesTest {
                                                 traits, "", Namespace.ROOT, SampleCluster.READ)
                                         .withNodes(Example.known(nodes)))
                         .orElseThrow();
-        assertEquals(status.at("/counts/down").asInt(), Assessment.of(seen).down());
+        assertEquals(down, Assessment.of(seen).down());
         // At another address and without a name, only the ID can lead to the runs.
         Connection connection =
                 new Connection(

@@ -49,7 +49,8 @@ class CommandsOfReleasesTest {
         Set<String> kept = collect(folder);
 
         List<String> broken = new ArrayList<>();
-        for (String commit : List.of("22f7d8b2", "edd6dc3c", "6648a36d", "fb8749e4", "bfa94c71")) {
+        for (String commit :
+                List.of("22f7d8b2", "edd6dc3c", "6648a36d", "fb8749e4", "bfa94c71", "a0cb0bdc")) {
             Files.readAllLines(Path.of("src/test/resources/stored", commit, "commands.txt"))
                     .stream()
                     .filter(promise -> !kept.contains(promise))
