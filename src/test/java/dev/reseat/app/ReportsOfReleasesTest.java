@@ -1,0 +1,66 @@
+package dev.reseat.app;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.reseat.cli.CommandUser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// A report that is saved again equals the one in the ticket. The folder `reports` has what the release itself saved, named after
+/// the runs. Among them are two series of a failure, a repair and `--continue`, one on each server.
+class ReportsOfReleasesTest {
+    private static final Path STORED = Path.of("src/test/resources/stored/a0cb0bdc");
+    private static final Pattern IN_UTC = Pattern.compile("[0-9-]{10} [0-9:]{8} \\+00:00");
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss xxx");
+
+    @TempDir private Path folder;
+
+    /// The run that was killed last has no report, because it ends only when the journal is opened.
+    @ParameterizedTest
+    @CsvSource({"md, 21", "csv, 21", "json, 6"})
+    void reportsOfOldRunsStayByteForByte(String extension, int count) throws IOException {
+        Files.copy(STORED.resolve("journal.db"), folder.resolve("journal.db"));
+        List<Path> reports;
+        try (Stream<Path> files = Files.list(STORED.resolve("reports"))) {
+            reports = files.filter(f -> f.toString().endsWith("." + extension)).sorted().toList();
+        }
+
+        assertEquals(count, reports.size());
+        assertAll(reports.stream().map(report -> () -> assertSavedAgain(report)));
+    }
+
+    private void assertSavedAgain(Path report) throws IOException {
+        String name = report.getFileName().toString();
+        String run = name.substring(0, name.indexOf('.'));
+        Path again = folder.resolve(name);
+
+        new CommandUser(folder).run(List.of("history", run, "--report", again.toString())).ends(0);
+
+        assertEquals(onThisComputer(report), Files.readString(again), name);
+    }
+
+    /// The release ran on Linux in UTC. A page has this computer's time zone, and a document its line ends before the last.
+    private static String onThisComputer(Path report) throws IOException {
+        String text = Files.readString(report);
+        if (report.toString().endsWith(".json")) {
+            return text.stripTrailing().replace("\n", System.lineSeparator()) + "\n";
+        }
+        return IN_UTC.matcher(text)
+                .replaceAll(time ->
+                        OffsetDateTime.parse(time.group(), TIME)
+                                .atZoneSameInstant(ZoneId.systemDefault())
+                                .format(TIME));
+    }
+}
