@@ -242,7 +242,7 @@ final class ReloadCommand extends Subcommand {
     private ReloadChoice following(Invocation call, ChangeWorkflow change, String run, Pace speed)
             throws CommandFailure {
         CheckedRun after = change.following(run);
-        if (continued != null && !after.newFailures().isEmpty()) {
+        if (continued != null && !after.series().wentBack() && !after.newFailures().isEmpty()) {
             throw new CommandFailure(
                     CommandFailure.Code.NO_SUCH_STEP,
                     "Nothing was sent, because a new check has found a failure: %s. Remove the cause, or go back."

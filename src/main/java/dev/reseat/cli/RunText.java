@@ -10,6 +10,7 @@ import dev.reseat.reload.advice.RunFailures;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.ErrorSources;
 import dev.reseat.reload.state.FirstError;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.RunReporting;
@@ -171,10 +172,8 @@ final class RunText {
         return PluginErrorGuide.explain(
                         words,
                         run.plan().traits().product(),
-                        new RunFailures(run, Damage.atEnd(run))
-                                .nodesThatSaid(
-                                        words,
-                                        message.getValue().stream().map(Place::node).toList()),
+                        new ErrorSources(run, Damage.atEnd(run))
+                                .of(words, message.getValue().stream().map(Place::node).toList()),
                         run.plan().nodes().getFirst().asked(),
                         files.stream().findFirst().filter(_ -> files.size() == 1))
                 .filter(_ -> !unsaved)

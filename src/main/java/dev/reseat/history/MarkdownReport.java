@@ -16,12 +16,12 @@ import dev.reseat.reload.RunName;
 import dev.reseat.reload.ScopeText;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.advice.RunFailures;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.state.Cell;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.ErrorSources;
 import dev.reseat.reload.state.EventText;
 import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;
@@ -413,13 +413,13 @@ final class MarkdownReport {
                 .forEach(
                         e -> nodes.apply(new Failure(e.words(), Optional.empty())).add(e.sender()));
         Set<String> causes = new LinkedHashSet<>();
-        RunFailures failed = new RunFailures(run, Damage.atEnd(run));
+        ErrorSources sources = new ErrorSources(run, Damage.atEnd(run));
         boolean old = !run.rules().namesNodesInCauses();
         failures.forEach((failure, at) ->
                 PluginErrorGuide.explain(
                                 failure.words(),
                                 plan.traits().product(),
-                                old ? List.of() : failed.nodesThatSaid(failure.words(), at),
+                                old ? List.of() : sources.of(failure.words(), at),
                                 plan.nodes().getFirst().asked(),
                                 failure.file())
                         .map(PluginErrorGuide.Advice::sentences)

@@ -1,5 +1,6 @@
 package dev.reseat.reload;
 
+import dev.reseat.vault.TestRead;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.Site;
 import dev.reseat.vault.address.Tunnel;
@@ -372,6 +373,12 @@ public record ReloadPlan(
                 && (traits().hazards().localSpreads()
                         || walksAllNodes()
                         || (choice.scope() == ReloadScope.GLOBAL && traits().offersGlobal()));
+    }
+
+    /// Returns true if a test read has to work again. A way back must reach all its mounts, whatever makes a read fail.
+    public boolean needsAgain(TestRead read) {
+        return !choice.goesBack()
+                && origin.continues().stream().anyMatch(run -> run.lostReads().contains(read));
     }
 
     /// The indexes of all mounts.

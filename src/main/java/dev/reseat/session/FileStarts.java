@@ -16,6 +16,7 @@ import dev.reseat.vault.snapshot.FileStart;
 import dev.reseat.vault.snapshot.SharedFiles;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -61,17 +62,29 @@ final class FileStarts {
                 TouchedItem.plugin(connection.address().value(), plugin.type(), plugin.name())
                         .in(connection.where().context());
         List<FileStart> found = new ArrayList<>();
+        Set<PluginBuild> returned = new HashSet<>();
         try {
             for (Journal.Summary run : history.touching(item, connection.site(), RUNS)) {
                 Seen seen = seen(run, history);
-                // A build that returns to the catalog usually comes with its file, so older starts
-                // tell nothing.
-                if (rows.stream().map(Plugin::build).anyMatch(seen.changed()::contains)) {
+                rows.stream()
+                        .map(Plugin::build)
+                        .filter(seen.changed()::contains)
+                        .forEach(returned::add);
+                List<FileStart> starts =
+                        seen.starts().stream()
+                                .filter(s ->
+                                        s.type() == plugin.type()
+                                                && s.plugin().equals(plugin.name()))
+                                .toList();
+                // A build that is registered again may have come with its file, so only its own
+                // older starts still count.
+                if (!returned.stream()
+                        .allMatch(build ->
+                                starts.stream()
+                                        .allMatch(s -> s.ran() && s.build().equals(build)))) {
                     break;
                 }
-                seen.starts().stream()
-                        .filter(s -> s.type() == plugin.type() && s.plugin().equals(plugin.name()))
-                        .forEach(found::add);
+                found.addAll(starts);
                 if (rows.stream()
                         .allMatch(
                                 new SharedFiles(snapshot, FailedReloads.NONE.with(found))

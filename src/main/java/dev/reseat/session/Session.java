@@ -50,6 +50,8 @@ import dev.reseat.vault.traits.ServerTraits;
 import dev.reseat.wave.Wave;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -607,7 +609,28 @@ public final class Session {
 
     private List<EarlierRun> continuedBy(ReloadPlan plan) {
         try {
-            return ContinuedRuns.of(plan, shared.runs().before(plan));
+            // The memory ends after a day, but a user who follows an older run has just checked it.
+            Stream<ReloadRun> older =
+                    checked.values().stream()
+                            .filter(run ->
+                                    run.plan()
+                                                    .origin()
+                                                    .namespace()
+                                                    .equals(plan.origin().namespace())
+                                            && run.plan()
+                                                    .origin()
+                                                    .site()
+                                                    .isSameCluster(plan.origin().site()))
+                            .map(this::series)
+                            .filter(series -> overtaking(series).isEmpty())
+                            .flatMap(series -> series.runs().stream());
+            Set<RunId> seen = new HashSet<>();
+            return ContinuedRuns.of(
+                    plan,
+                    Stream.concat(older, shared.runs().before(plan).stream())
+                            .filter(run -> seen.add(run.plan().id()))
+                            .sorted(Comparator.comparing(run -> run.plan().origin().madeAt()))
+                            .toList());
         } catch (JournalException _) {
             // The plan says that the history can't be read.
             return List.of();

@@ -167,6 +167,11 @@ public final class FakeRuns implements Runs {
         return remembering(Ledger.of(runs.toArray(ReloadRun[]::new)));
     }
 
+    /// Keeps the failures, but finds no earlier runs, as after a day.
+    public void forgetSeries() {
+        past = List.of();
+    }
+
     /// Sets where the runs of a mount are searched.
     public FakeRuns searching(RunHistory runs) {
         history = Optional.of(runs);

@@ -83,6 +83,18 @@ public final class AdvisedCluster {
         return session(FakeRuns.willing());
     }
 
+    /// Returns a plan as a session would start it whose memory has ended, once the user has checked the last run again.
+    ReloadPlan approvedAfterCheck(ReloadPlan plan) {
+        FakeRuns fake = FakeRuns.willing();
+        Session session = session(fake);
+        fake.forgetSeries();
+        session.checkAgain(runs.getLast());
+        StartResult result =
+                session.apply(Approval.of(plan), SecretValues.NONE, _ -> {}, () -> true);
+        assertEquals(1, fake.started().size(), result::toString);
+        return fake.started().getFirst();
+    }
+
     /// Returns a plan as a session would start it.
     ReloadPlan approved(ReloadPlan plan) {
         FakeRuns fake = FakeRuns.willing();

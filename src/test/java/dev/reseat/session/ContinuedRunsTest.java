@@ -80,4 +80,15 @@ class ContinuedRunsTest {
                 continued(runs.getLast()));
         assertTrue(site.newestReport().contains("These are the last 20."));
     }
+
+    @Test
+    void aRunThatTheUserFollowsIsNamedHoweverOldItIs() throws Exception {
+        site.cluster.with(Program.MISSING, "bao-2");
+        ReloadRun failed = site.send(site.plan(ReloadScope.LOCAL, Plans.NEW.version(), ALL));
+        site.cluster.with(Program.WORKS, "bao-2");
+
+        assertEquals(
+                List.of(failed.plan().id()),
+                continued(site.send(site.approvedAfterCheck(site.plan(site.recommended())))));
+    }
 }

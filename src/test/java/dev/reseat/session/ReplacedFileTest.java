@@ -143,6 +143,9 @@ class ReplacedFileTest {
     void aStartFromBeforeItsRivalWasRegisteredAgainProvesNothing() throws Exception {
         site.cluster.putFile(Plans.OLD);
         site.send(plainReload());
+        site.recordRegistration(Plans.OLD);
+        assertEquals(List.of(), site.concerns(), "its own registration changes nothing");
+
         site.recordRegistration(Plans.NEW);
 
         assertEquals(List.of(Concern.FILE_REPLACED), site.concerns());

@@ -9,7 +9,6 @@ import dev.reseat.reload.state.FirstError;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.RunReporting;
 import dev.reseat.reload.state.StepState;
-import dev.reseat.text.OneLine;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Probe;
@@ -18,7 +17,6 @@ import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -175,22 +173,5 @@ public record RunFailures(ReloadRun run, Damage damage) {
     /// Returns the messages without those that only follow from another failure.
     public List<String> causes() {
         return messages().stream().filter(w -> !w.contains("backend is nil")).toList();
-    }
-
-    /// Names the nodes that have given an error themselves. A failed global reload puts its error into the cells of all nodes.
-    ///
-    /// @param failed the nodes that have failed with it, for an error that no answer or probe has
-    public List<String> nodesThatSaid(String error, Collection<String> failed) {
-        Stream<String> answered =
-                FirstError.of(run)
-                        .filter(first -> first.isIn(error))
-                        .map(FirstError::node)
-                        .stream();
-        Stream<String> probed =
-                damage.places().stream()
-                        .filter(p -> OneLine.of(p.words()).equals(OneLine.of(error)))
-                        .map(Damage.Place::node);
-        List<String> own = Stream.concat(answered, probed).distinct().sorted().toList();
-        return own.isEmpty() ? failed.stream().distinct().sorted().toList() : own;
     }
 }

@@ -230,14 +230,15 @@ record ManualSteps(Situation s) {
                 Kind.RELOAD_ELSEWHERE, text, List.of(), Optional.empty(), "", mounts, List.of());
     }
 
-    /// Stands in for the reload that ends a repair, where Reseat can't send that to each standby.
-    static ManualStep reloadRestarted(Set<MountPath> mounts) {
-        return new ManualStep(
-                Kind.RELOAD_ALL_NODES,
-                "If you have restarted a standby for the repair of %s, reload that at the standby’s own address. Until then it may respond without working. Reseat can’t do this or see it, and reminds you for 24 hours."
+    /// Stands in for the reload that ends a repair, while its plan can't be sent.
+    static ManualStep reloadRestarted(Set<MountPath> mounts, List<String> obstacles) {
+        String text =
+                "If you have restarted a standby for the repair of %s, compare its file and reload it there. Until then it may respond without working. Reseat reminds you for 24 hours, but can’t send that reload now. %s"
                         .formatted(
                                 Plurals.some(
-                                        mounts.stream().sorted().map(MountPath::value).toList())));
+                                        mounts.stream().sorted().map(MountPath::value).toList()),
+                                obstacles.stream().findFirst().orElse(""));
+        return new ManualStep(Kind.RELOAD_ALL_NODES, text.strip());
     }
 
     /// Names why no step can be planned, such as a token that has ended.

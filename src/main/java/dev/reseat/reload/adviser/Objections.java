@@ -152,7 +152,7 @@ final class Objections {
                             Objection.Holds.NOTHING,
                             List.of(
                                     ManualSteps.reloadRestarted(
-                                            Situation.mountsOf(List.of(step))))));
+                                            Situation.mountsOf(List.of(step)), reasons))));
         }
         // Without the step-down, other mounts that a reload brings back couldn't save either.
         Objection.Holds holds =

@@ -11,6 +11,7 @@ import dev.reseat.reload.shell.PodCommands;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.ConnectionResults.AtNode;
 import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.ErrorSources;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.PluginErrorGuide;
@@ -41,6 +42,7 @@ final class RunCures {
     private final Namespace home;
     private final Damage damage;
     private final RunFailures failures;
+    private final ErrorSources sources;
     private final Assessment now;
     private final List<FailedReload> open;
     private final ConnectionResults connections;
@@ -51,6 +53,7 @@ final class RunCures {
         this.home = plan.origin().namespace();
         this.damage = s.damage();
         this.failures = new RunFailures(run, damage);
+        this.sources = new ErrorSources(run, damage);
         this.now = s.now();
         this.open = s.open();
         this.connections = s.connections();
@@ -234,7 +237,7 @@ final class RunCures {
 
     private Optional<Advice> explain(String message, List<String> nodes, Optional<String> file) {
         NodeAddress asked = plan.nodes().getFirst().asked();
-        List<String> at = failures.nodesThatSaid(message, unsure(nodes) ? List.of() : nodes);
+        List<String> at = sources.of(message, unsure(nodes) ? List.of() : nodes);
         return PluginErrorGuide.explain(message, plan.traits().product(), at, asked, file);
     }
 

@@ -447,7 +447,7 @@ public final class CheckAgain {
         TestRead read = mount.testRead();
         if (read != null
                 && probe instanceof Probe.Serves
-                && run.cells().at(place).tests().before() instanceof TestResult.Works) {
+                && run.cells().at(place).tests().required()) {
             TestResult result = cluster.test(node.asked(), read);
             boolean setAnew =
                     seen instanceof MountReading.Own own

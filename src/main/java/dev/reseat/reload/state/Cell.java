@@ -120,7 +120,7 @@ public record Cell(
 
     /// Drops everything found since the step began.
     Cell forgotten() {
-        TestComparison first = new TestComparison(tests.before(), null);
+        TestComparison first = tests.with(tests.before(), null);
         return new Cell(
                 state, before, probeBefore, null, null, first, null, evidence, at, CellLog.NONE);
     }

@@ -83,7 +83,7 @@ public final class Judge {
         if (state instanceof CellState.Failed(String words)) {
             return new CellState.Failed(withLoggedCause(words, node, cell));
         }
-        return state.bad() ? state : cell.tests().failure(planned, plan).orElse(state);
+        return state.bad() ? state : cell.tests().failure(planned).orElse(state);
     }
 
     /// Decides a cell of a node whose readings don't count. A probe that answers proves nothing, because the old build can do that.

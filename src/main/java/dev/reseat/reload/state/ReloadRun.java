@@ -366,7 +366,7 @@ public final class ReloadRun {
     public boolean failsTest(CellRef place) {
         Cell cell = cells.at(place);
         return cell.tests()
-                .failure(plan.mounts().get(place.mount()), plan)
+                .failure(plan.mounts().get(place.mount()))
                 .filter(cell.state()::equals)
                 .isPresent();
     }

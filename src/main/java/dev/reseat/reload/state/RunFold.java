@@ -5,6 +5,7 @@ import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;
 import dev.reseat.vault.PluginErrorGuide;
+import dev.reseat.vault.TestRead;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.PluginBuild;
 import java.util.Arrays;
@@ -47,8 +48,8 @@ final class RunFold {
                 Cell old = run.cells().at(e.place());
                 TestComparison tests =
                         begun(e.place())
-                                ? new TestComparison(old.tests().before(), e.result())
-                                : new TestComparison(e.result(), null);
+                                ? old.tests().with(old.tests().before(), e.result())
+                                : old.tests().with(e.result(), null);
                 yield cell(e.place(), old.withTests(tests), e);
             }
             case ReloadEvent.GivenUp e -> {
@@ -273,7 +274,12 @@ final class RunFold {
         return run.with(judged, Collections.unmodifiableList(Arrays.asList(next)), event);
     }
 
-    private ReloadRun cell(CellRef place, Cell changed, ReloadEvent event) {
+    private ReloadRun cell(CellRef place, Cell updated, ReloadEvent event) {
+        TestRead read = plan.mounts().get(place.mount()).testRead();
+        Cell changed =
+                read != null && plan.needsAgain(read)
+                        ? updated.withTests(updated.tests().afterLoss())
+                        : updated;
         int number = run.stepOf(place);
         Step step = plan.steps().get(number);
         CellState given = changed.state();

@@ -1,7 +1,6 @@
 package dev.reseat.reload.state;
 
 import dev.reseat.reload.PlannedMount;
-import dev.reseat.reload.ReloadPlan;
 import dev.reseat.vault.answer.TestResult;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -10,12 +9,27 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param before null if it wasn't sent
 /// @param after null if it wasn't sent
-public record TestComparison(@Nullable TestResult before, @Nullable TestResult after) {
-    static final TestComparison NONE = new TestComparison(null, null);
+/// @param lostEarlier true if it worked before a run that this one continues, and has to work again
+public record TestComparison(
+        @Nullable TestResult before, @Nullable TestResult after, boolean lostEarlier) {
+    static final TestComparison NONE = new TestComparison(null, null, false);
+
+    TestComparison with(@Nullable TestResult first, @Nullable TestResult second) {
+        return new TestComparison(first, second, lostEarlier);
+    }
+
+    TestComparison afterLoss() {
+        return new TestComparison(before, after, true);
+    }
+
+    /// Returns true if the read is known to have worked, so that it has to work after the reload.
+    public boolean required() {
+        return before instanceof TestResult.Works || lostEarlier;
+    }
 
     /// Returns true if the first result says how the mount was.
     public boolean comparable() {
-        return before instanceof TestResult.Works || before instanceof TestResult.Fails;
+        return required() || before instanceof TestResult.Fails;
     }
 
     public boolean worksAgain() {
@@ -29,38 +43,23 @@ public record TestComparison(@Nullable TestResult before, @Nullable TestResult a
 
     /// Returns true if the read worked before, and gave no result since.
     public boolean unanswered() {
-        return before instanceof TestResult.Works
-                && (after == null || after instanceof TestResult.Unclear);
+        return required() && (after == null || after instanceof TestResult.Unclear);
     }
 
     /// Returns true if the read worked before, and wasn't seen working since.
     public boolean lost() {
-        return before instanceof TestResult.Works && !stillWorks();
+        return required() && !(after instanceof TestResult.Works);
     }
 
     /// The state of a mount whose read worked before and now fails. Empty otherwise.
-    Optional<CellState> failure(PlannedMount mount, ReloadPlan plan) {
-        if (!(after instanceof TestResult.Fails(_, var words))) {
+    Optional<CellState> failure(PlannedMount mount) {
+        if (!required() || !(after instanceof TestResult.Fails(_, var words))) {
             return Optional.empty();
         }
-        if (before instanceof TestResult.Works) {
-            return Optional.of(
-                    new CellState.Failed(
-                            mount.testRead() + " worked before and now fails: " + words));
-        }
-        // A way back has to reach all its mounts, also if the read fails for another reason.
-        boolean unrepaired =
-                !plan.choice().goesBack()
-                        && plan.origin().continues().stream()
-                                .anyMatch(run ->
-                                        run.lostReads().stream()
-                                                .anyMatch(read -> read.equals(mount.testRead())));
-        return unrepaired
-                ? Optional.of(
-                        new CellState.Failed(
-                                mount.testRead()
-                                        + " worked before an earlier reload and still fails: "
-                                        + words))
-                : Optional.empty();
+        String how =
+                before instanceof TestResult.Works
+                        ? " worked before and now fails: "
+                        : " worked before an earlier reload and still fails: ";
+        return Optional.of(new CellState.Failed(mount.testRead() + how + words));
     }
 }

@@ -74,7 +74,9 @@ record HeaderFacts(
 
     private static String alarm(Assessment assessment) {
         long endangered =
-                assessment.mounts().stream().filter(Assessment.Assessed::cannotStartAgain).count();
+                assessment.mounts().stream()
+                        .filter(a -> a.cannotStartAgain() && !a.elsewhere())
+                        .count();
         return assessment.downEverywhere() > 0 || endangered == 0
                 ? StatusFacts.down(assessment)
                 : Messages.text("shell.cannotStart", endangered);

@@ -26,7 +26,7 @@ record Conclusion(Evidence e) {
             case MountState.Down d
                     when !d.tainted() && e.assessed().next() instanceof NextStart.NoRow gone ->
                     gone.missing() + " isn’t in the catalog, so it can’t start.";
-            case MountState.Down d -> adviceWhenDown(d.nodes());
+            case MountState.Down _ -> adviceWhenDown();
             case MountState.CannotSave s -> s.why();
             case MountState.Differs d -> d.why();
             case MountState.FileReplaced f -> f.why();
@@ -40,7 +40,8 @@ record Conclusion(Evidence e) {
         };
     }
 
-    private String adviceWhenDown(List<String> nodes) {
+    private String adviceWhenDown() {
+        List<String> nodes = e.nodesWithServerError();
         Product product = e.traits().product();
         Optional<Node> active = e.snapshot().active();
         Optional<PluginErrorGuide.Advice> advice =

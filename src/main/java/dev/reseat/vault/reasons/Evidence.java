@@ -1,5 +1,6 @@
 package dev.reseat.vault.reasons;
 
+import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.Plugin;
@@ -15,6 +16,8 @@ import dev.reseat.vault.snapshot.NodeReports;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Input for the reasoning about one mount, with the queries that several steps share.
 record Evidence(ClusterSnapshot snapshot, Assessed assessed, NodeReports words) {
@@ -37,6 +40,22 @@ record Evidence(ClusterSnapshot snapshot, Assessed assessed, NodeReports words) 
                 .map(ExternalMounts.Row::down)
                 .findFirst()
                 .orElse("");
+    }
+
+    /// Names the nodes on which the mount is down with [#serverError]. Others may have another cause.
+    List<String> nodesWithServerError() {
+        String error = serverError();
+        Set<NodeAddress> said =
+                snapshot.external().rows().stream()
+                        .filter(r ->
+                                r.mount().equals(assessed.location()) && r.down().equals(error))
+                        .map(ExternalMounts.Row::node)
+                        .collect(Collectors.toSet());
+        return snapshot.nodes().known().orElse(List.of()).stream()
+                .filter(node -> said.contains(node.asked()))
+                .map(Node::name)
+                .sorted()
+                .toList();
     }
 
     /// Label of the version that runs according to the mount table.

@@ -33,7 +33,7 @@ public record FileStart(
     }
 
     /// Returns true if the file had this build, and false if it had any other.
-    boolean ran() {
+    public boolean ran() {
         return outcome != Outcome.WRONG_SUM;
     }
 

@@ -121,14 +121,18 @@ class TestReadRunTest {
                 verdict.beside());
     }
 
-    @Test
-    void aReadThatAnEarlierRunHasBrokenMustWorkAgainBeforeTheRestFollows() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReadThatAnEarlierRunHasBrokenMustWorkAgainBeforeTheRestFollows(boolean wasDown)
+            throws Exception {
         ReloadPlan first = plan(3);
         ReloadRun broken = run(stage.cluster(first), first, WORKS, FAILS);
         ReloadPlan next = plan(3);
         next = next.continuing(ContinuedRuns.of(next, List.of(broken)));
         SimulatedRun later = new SimulatedRun();
         ScriptedCluster cluster = later.cluster(next);
+        cluster.probes((_, _, since) ->
+                since == null && wasDown ? RecordedCalls.DOWN : RecordedCalls.SERVES);
         cluster.testing((_, _) -> FAILS);
 
         ReloadRun run = later.run(cluster, next);
