@@ -60,7 +60,7 @@ public record UnfinishedMove(
         return sentence(Plurals.some(waiting.stream().map(MountPath::value).toList()));
     }
 
-    /// @param mounts names or counts the waiting ones
+    /// Returns the sentence with another name for the waiting mounts, such as their number.
     public String sentence(String mounts) {
         return "The %s %s isn’t finished for %s."
                 .formatted(setsVersion ? "move to" : "reload of", version, mounts);

@@ -139,7 +139,7 @@ class DetailsCardsTest extends DetailsSetup {
         assertEquals(
                 """
                 Why is it down on bao-3?
-                The plugin didn’t start on that node. Read the server’s log there for the cause.
+                The plugin didn’t start on bao-3. Read the server’s log there for the cause.
                 no handler for route "auth/corp-ci/login". route entry found, but backend is nil.
                 ! Reload on bao-3…\
                 """,

@@ -205,7 +205,10 @@ class AfterRunTest {
             window.press("#reload-check-again");
             assertEquals(readings + 1, window.cluster.readings(), "it found that all respond");
             window.press("#reload-done");
-            assertEquals("", window.model.texts().headerProperty().get().orElseThrow().alarm());
+            assertEquals(
+                    "1 mount may not start again",
+                    window.model.texts().headerProperty().get().orElseThrow().alarm(),
+                    "only the mount that isn’t in the catalog is left");
         });
     }
 
