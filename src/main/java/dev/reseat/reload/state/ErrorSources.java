@@ -23,6 +23,8 @@ public final class ErrorSources {
                                 .add(p.node()));
     }
 
+    /// Names the nodes of an error.
+    ///
     /// @param failed the nodes that have failed with it, for an error that no answer or probe has
     public List<String> of(String error, Collection<String> failed) {
         Set<String> nodes = new TreeSet<>(probed.getOrDefault(OneLine.of(error), Set.of()));

@@ -29,7 +29,8 @@ import java.util.Optional;
 /// @param limits what is special about the connection, such as being read-only
 /// @param lamps one per node, with its name and state as the tooltip
 /// @param nodes the number of nodes, and of those in trouble
-/// @param alarm how many mounts are down, or else may not start again; empty if there are none
+/// @param down how many mounts are down; empty if none is
+/// @param endangered how many mounts may not start again; empty if there are none, or if one is down
 /// @param token remaining token lifetime; empty if unknown
 record HeaderFacts(
         String name,
@@ -41,7 +42,8 @@ record HeaderFacts(
         BadgeText product,
         List<BadgeText> lamps,
         String nodes,
-        String alarm,
+        String down,
+        String endangered,
         Optional<BadgeText> token) {
     private static final Duration SOON = Duration.ofMinutes(10);
 
@@ -68,18 +70,19 @@ record HeaderFacts(
                 product(snapshot.traits()),
                 lamps,
                 nodes.isEmpty() ? "" : count,
-                alarm(assessment),
+                StatusFacts.down(assessment),
+                endangered(assessment),
                 snapshot.token().known().filter(_ -> !refused).map(t -> token(t, now)));
     }
 
-    private static String alarm(Assessment assessment) {
-        long endangered =
+    private static String endangered(Assessment assessment) {
+        long count =
                 assessment.mounts().stream()
                         .filter(a -> a.cannotStartAgain() && !a.elsewhere())
                         .count();
-        return assessment.downEverywhere() > 0 || endangered == 0
-                ? StatusFacts.down(assessment)
-                : Messages.text("shell.cannotStart", endangered);
+        return count == 0 || assessment.downEverywhere() > 0
+                ? ""
+                : Messages.text("shell.cannotStart", count);
     }
 
     /// The short text: the number of nodes in trouble, if any.

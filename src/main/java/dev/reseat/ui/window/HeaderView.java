@@ -8,6 +8,7 @@ import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.refresh.LivePill;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.MountFilter;
 import dev.reseat.ui.text.Tone;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -43,7 +44,8 @@ final class HeaderView extends HBox {
     private final Button namespace = new Button();
     private final HBox lamps = new HBox();
     private final Label nodes = new Label();
-    private final Button alarm = new Button();
+    private final Button down = new Button();
+    private final Button endangered = new Button();
     private final HBox nodePart = new HBox();
     private final Badge product = new Badge();
     private final Badge token = new Badge();
@@ -66,9 +68,9 @@ final class HeaderView extends HBox {
     HeaderView(WindowModel model, Node panelButton, Button plan, Popovers popovers) {
         this.model = model;
         this.plan = plan;
-        this.givesWay = List.of(note, product, token, plan, nodes, place, lamps, alarm);
+        this.givesWay = List.of(note, product, token, plan, endangered, nodes, place, lamps, down);
         // a hidden part doesn't request a layout itself when its text changes
-        Stream.of(note, place, product, plan, token, nodes, alarm)
+        Stream.of(note, place, product, plan, token, nodes, down, endangered)
                 .forEach(words -> words.textProperty().subscribe(this::requestLayout));
         this.live = new LivePill(() -> model.live().togglePause());
         getStyleClass().add("header");
@@ -85,11 +87,15 @@ final class HeaderView extends HBox {
         nodes.setMinWidth(USE_PREF_SIZE);
         lamps.getStyleClass().add("lamps");
         lamps.setMinWidth(USE_PREF_SIZE);
-        alarm.setId("window-down");
-        alarm.getStyleClass().setAll("badge", "pill", Tone.DANGER.styleClass());
-        PanelWidgets.explain(alarm, Messages.text("shell.alarm.show"));
-        alarm.setOnAction(_ -> model.showAlarm());
-        nodePart.getChildren().setAll(lamps, nodes, alarm);
+        down.setId("window-down");
+        down.getStyleClass().setAll("badge", "pill", Tone.DANGER.styleClass());
+        PanelWidgets.explain(down, Messages.text("shell.due.show"));
+        down.setOnAction(_ -> model.showOnBoard(MountFilter.DOWN));
+        endangered.setId("window-endangered");
+        endangered.getStyleClass().setAll(down.getStyleClass());
+        PanelWidgets.explain(endangered, Messages.text("shell.cannotStart.show"));
+        endangered.setOnAction(_ -> model.showEndangered());
+        nodePart.getChildren().setAll(lamps, nodes, down, endangered);
         nodePart.setMinWidth(USE_PREF_SIZE);
         nodePart.setSpacing(7);
         nodePart.setAlignment(javafx.geometry.Pos.CENTER_LEFT);
@@ -221,10 +227,11 @@ final class HeaderView extends HBox {
         boolean others = model.navigation().namespaces().offered();
         namespace.setText(others ? facts.namespace() + " ▾" : facts.namespace());
         namespace.setDisable(!others);
-        // an alarm matters more than the nodes, whose lamps stay
-        nodesWhole = facts.alarm().isEmpty() ? facts.nodes() : "";
-        nodesShort = facts.alarm().isEmpty() ? facts.nodesShort() : "";
-        alarm.setText(facts.alarm());
+        // what is down matters more than the nodes, whose lamps stay
+        nodesWhole = facts.down().isEmpty() ? facts.nodes() : "";
+        nodesShort = facts.down().isEmpty() ? facts.nodesShort() : "";
+        down.setText(facts.down());
+        endangered.setText(facts.endangered());
         nodes.setText(narrow ? nodesShort : nodesWhole);
         nodes.setAccessibleText(facts.nodes());
         PanelWidgets.explain(
@@ -248,7 +255,8 @@ final class HeaderView extends HBox {
                         Optional.of(facts.note()),
                         Optional.of(facts.product().word()),
                         Optional.of(facts.nodes()),
-                        Optional.of(facts.alarm()),
+                        Optional.of(facts.down()),
+                        Optional.of(facts.endangered()),
                         facts.token().map(BadgeText::word))
                 .flatMap(Optional::stream)
                 .filter(words -> !words.isEmpty())

@@ -325,17 +325,14 @@ public final class WindowModel {
         go(Screen.BOARD);
     }
 
-    /// Shows the mounts that are down, or else the details of the first one that may not start again.
-    void showAlarm() {
-        snapshots.shownProperty().get().filter(now -> now.downEverywhere() == 0).stream()
+    /// Opens the details of the first mount that may not start again.
+    void showEndangered() {
+        snapshots.shownProperty().get().stream()
                 .flatMap(now -> now.mounts().stream())
                 .filter(mount -> mount.cannotStartAgain() && !mount.elsewhere())
                 .findFirst()
-                .ifPresentOrElse(
-                        first ->
-                                detailsHistory()
-                                        .open(new DetailsTarget.OfMount(first.mount().path())),
-                        () -> showOnBoard(MountFilter.DOWN));
+                .ifPresent(first ->
+                        detailsHistory().open(new DetailsTarget.OfMount(first.mount().path())));
     }
 
     private static boolean matchesElsewhere(MountFilter filter, Assessment shown) {

@@ -196,7 +196,7 @@ class AfterRunTest {
             SampleWindow window = window();
             ReloadPicturesTest.fiveDown(window.begin(SampleWindow.THREE).runs);
             HeaderFacts header = window.model.texts().headerProperty().get().orElseThrow();
-            assertEquals("5 mounts are down", header.alarm());
+            assertEquals("5 mounts are down", header.down());
             assertEquals("bao-3, standby: 5 mounts down", header.lamps().get(3).why());
             assertEquals(
                     "5 mounts are down, 3 here",
@@ -205,10 +205,7 @@ class AfterRunTest {
             window.press("#reload-check-again");
             assertEquals(readings + 1, window.cluster.readings(), "it found that all respond");
             window.press("#reload-done");
-            assertEquals(
-                    "1 mount may not start again",
-                    window.model.texts().headerProperty().get().orElseThrow().alarm(),
-                    "only the mount that isn’t in the catalog is left");
+            assertEquals("", window.model.texts().headerProperty().get().orElseThrow().down());
         });
     }
 

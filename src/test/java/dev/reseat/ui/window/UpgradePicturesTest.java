@@ -77,7 +77,7 @@ class UpgradePicturesTest {
                 picture(
                         "upgrade-header",
                         () -> window(cluster -> cluster.putFile(Plans.NEW)),
-                        w -> w.press("#window-down"),
+                        w -> w.press("#window-endangered"),
                         "Move 2 mounts to v2.0.0…"),
                 picture(
                         "upgrade-standbys-first",
