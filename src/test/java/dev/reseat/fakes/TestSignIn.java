@@ -17,7 +17,7 @@ public final class TestSignIn {
         return offering(Optional::empty);
     }
 
-    /// @param environment reads the token that the user's environment has now
+    /// Offers the token that the user's environment has now.
     public static HttpSignIn offering(Supplier<Optional<Token>> environment) {
         return new HttpSignIn(
                 InstantSource.system(),

@@ -12,6 +12,7 @@ import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.TokenFacts;
 import dev.reseat.vault.traits.ServerTraits;
@@ -30,7 +31,7 @@ import java.util.Optional;
 /// @param lamps one per node, with its name and state as the tooltip
 /// @param nodes the number of nodes, and of those in trouble
 /// @param down how many mounts are down; empty if none is
-/// @param endangered how many mounts may not start again; empty if there are none, or if one is down
+/// @param replaced how many mounts may have a replaced file; empty if there are none, or if one is down
 /// @param token remaining token lifetime; empty if unknown
 record HeaderFacts(
         String name,
@@ -43,7 +44,7 @@ record HeaderFacts(
         List<BadgeText> lamps,
         String nodes,
         String down,
-        String endangered,
+        String replaced,
         Optional<BadgeText> token) {
     private static final Duration SOON = Duration.ofMinutes(10);
 
@@ -71,18 +72,18 @@ record HeaderFacts(
                 lamps,
                 nodes.isEmpty() ? "" : count,
                 StatusFacts.down(assessment),
-                endangered(assessment),
+                replaced(assessment),
                 snapshot.token().known().filter(_ -> !refused).map(t -> token(t, now)));
     }
 
-    private static String endangered(Assessment assessment) {
+    private static String replaced(Assessment assessment) {
         long count =
                 assessment.mounts().stream()
-                        .filter(a -> a.cannotStartAgain() && !a.elsewhere())
+                        .filter(a -> a.state() instanceof MountState.FileReplaced && !a.elsewhere())
                         .count();
         return count == 0 || assessment.downEverywhere() > 0
                 ? ""
-                : Messages.text("shell.cannotStart", count);
+                : Messages.text("shell.replaced", count);
     }
 
     /// The short text: the number of nodes in trouble, if any.

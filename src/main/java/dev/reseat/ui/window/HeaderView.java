@@ -45,7 +45,7 @@ final class HeaderView extends HBox {
     private final HBox lamps = new HBox();
     private final Label nodes = new Label();
     private final Button down = new Button();
-    private final Button endangered = new Button();
+    private final Button replaced = new Button();
     private final HBox nodePart = new HBox();
     private final Badge product = new Badge();
     private final Badge token = new Badge();
@@ -68,9 +68,9 @@ final class HeaderView extends HBox {
     HeaderView(WindowModel model, Node panelButton, Button plan, Popovers popovers) {
         this.model = model;
         this.plan = plan;
-        this.givesWay = List.of(note, product, token, plan, endangered, nodes, place, lamps, down);
+        this.givesWay = List.of(note, product, token, replaced, plan, nodes, place, lamps, down);
         // a hidden part doesn't request a layout itself when its text changes
-        Stream.of(note, place, product, plan, token, nodes, down, endangered)
+        Stream.of(note, place, product, plan, token, nodes, down, replaced)
                 .forEach(words -> words.textProperty().subscribe(this::requestLayout));
         this.live = new LivePill(() -> model.live().togglePause());
         getStyleClass().add("header");
@@ -91,11 +91,11 @@ final class HeaderView extends HBox {
         down.getStyleClass().setAll("badge", "pill", Tone.DANGER.styleClass());
         PanelWidgets.explain(down, Messages.text("shell.due.show"));
         down.setOnAction(_ -> model.showOnBoard(MountFilter.DOWN));
-        endangered.setId("window-endangered");
-        endangered.getStyleClass().setAll(down.getStyleClass());
-        PanelWidgets.explain(endangered, Messages.text("shell.cannotStart.show"));
-        endangered.setOnAction(_ -> model.showEndangered());
-        nodePart.getChildren().setAll(lamps, nodes, down, endangered);
+        replaced.setId("window-replaced");
+        replaced.getStyleClass().setAll(down.getStyleClass());
+        PanelWidgets.explain(replaced, Messages.text("shell.replaced.show"));
+        replaced.setOnAction(_ -> model.showReplaced());
+        nodePart.getChildren().setAll(lamps, nodes, down, replaced);
         nodePart.setMinWidth(USE_PREF_SIZE);
         nodePart.setSpacing(7);
         nodePart.setAlignment(javafx.geometry.Pos.CENTER_LEFT);
@@ -152,6 +152,9 @@ final class HeaderView extends HBox {
         }
         if (tokenWarns) {
             shown.remove(plan);
+        }
+        if (tokenWarns && narrow) {
+            shown.remove(replaced);
         }
         while (!shown.isEmpty()
                 && needed(shown) > getWidth() - snappedLeftInset() - snappedRightInset()) {
@@ -231,7 +234,7 @@ final class HeaderView extends HBox {
         nodesWhole = facts.down().isEmpty() ? facts.nodes() : "";
         nodesShort = facts.down().isEmpty() ? facts.nodesShort() : "";
         down.setText(facts.down());
-        endangered.setText(facts.endangered());
+        replaced.setText(facts.replaced());
         nodes.setText(narrow ? nodesShort : nodesWhole);
         nodes.setAccessibleText(facts.nodes());
         PanelWidgets.explain(
@@ -256,7 +259,7 @@ final class HeaderView extends HBox {
                         Optional.of(facts.product().word()),
                         Optional.of(facts.nodes()),
                         Optional.of(facts.down()),
-                        Optional.of(facts.endangered()),
+                        Optional.of(facts.replaced()),
                         facts.token().map(BadgeText::word))
                 .flatMap(Optional::stream)
                 .filter(words -> !words.isEmpty())

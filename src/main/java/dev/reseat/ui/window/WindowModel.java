@@ -28,6 +28,7 @@ import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.signin.OfferedSettings;
 import dev.reseat.vault.signin.SignIn;
 import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.MountState;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -325,11 +326,12 @@ public final class WindowModel {
         go(Screen.BOARD);
     }
 
-    /// Opens the details of the first mount that may not start again.
-    void showEndangered() {
+    /// Opens the details of the first mount whose file may be replaced.
+    void showReplaced() {
         snapshots.shownProperty().get().stream()
                 .flatMap(now -> now.mounts().stream())
-                .filter(mount -> mount.cannotStartAgain() && !mount.elsewhere())
+                .filter(mount ->
+                        mount.state() instanceof MountState.FileReplaced && !mount.elsewhere())
                 .findFirst()
                 .ifPresent(first ->
                         detailsHistory().open(new DetailsTarget.OfMount(first.mount().path())));

@@ -41,7 +41,7 @@ class UpgradePicturesTest {
                         () -> window(cluster -> cluster.putFile(Plans.NEW)),
                         w -> w.model.detailsHistory().open(DETAILS),
                         "file replaced",
-                        "2 mounts may not start again",
+                        "File of 2 mounts replaced?",
                         "Move 2 mounts to v2.0.0…"),
                 picture(
                         "upgrade-move",
@@ -77,7 +77,7 @@ class UpgradePicturesTest {
                 picture(
                         "upgrade-header",
                         () -> window(cluster -> cluster.putFile(Plans.NEW)),
-                        w -> w.press("#window-endangered"),
+                        w -> w.press("#window-replaced"),
                         "Move 2 mounts to v2.0.0…"),
                 picture(
                         "upgrade-standbys-first",
