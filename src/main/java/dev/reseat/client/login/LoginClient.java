@@ -161,7 +161,12 @@ public record LoginClient(
     }
 
     ReadResponse post(String path, Map<String, ?> body) throws RequestFailedException {
-        return ask(get(path).body(JSON.writeValueAsString(body)));
+        return requireServer(postUnchecked(path, body));
+    }
+
+    /// Returns any answer, also an error that may be a gateway's.
+    ReadResponse postUnchecked(String path, Map<String, ?> body) throws RequestFailedException {
+        return client(null).askOnce(get(path).body(JSON.writeValueAsString(body)));
     }
 
     ReadRequest get(String path) throws RequestFailedException {
@@ -172,10 +177,13 @@ public record LoginClient(
         return send(client(null), question);
     }
 
-    /// Sends a request once. Throws for a gateway's error, which says nothing about what the user entered.
     private static ReadResponse send(ReadClient client, ReadRequest question)
             throws RequestFailedException {
-        ReadResponse reply = client.askOnce(question);
+        return requireServer(client.askOnce(question));
+    }
+
+    /// Throws for a gateway's error, which says nothing about what the user entered.
+    static ReadResponse requireServer(ReadResponse reply) throws RequestFailedException {
         if (!reply.ok() && reply.form() == AnswerForm.OTHER) {
             throw new RequestFailedException(FailureParser.of(reply));
         }
@@ -215,9 +223,10 @@ public record LoginClient(
         ReadRequest question =
                 get(path).body(JSON.writeValueAsString(Map.of("password", password)));
         if (factor.contains(":") && ReadRequest.fitsHeader(factor)) {
-            ReadResponse reply = ask(question.factor(factor));
+            // A gateway may have replaced the body of the server's refusal.
+            ReadResponse reply = client(null).askOnce(question.factor(factor));
             if (reply.status() != 403) {
-                return reply;
+                return requireServer(reply);
             }
         }
         return ask(question);

@@ -1,5 +1,6 @@
 package dev.reseat.client.login;
 
+import dev.reseat.client.http.ReadRequest;
 import dev.reseat.client.http.ReadResponse;
 import dev.reseat.client.http.RequestFailedException;
 import dev.reseat.vault.address.Namespace;
@@ -140,15 +141,24 @@ record OidcLogin(LoginClient client, String mount, String nonce) {
         }
         String code = BrowserCallback.parameter(answer, "code");
         String identity = BrowserCallback.parameter(answer, "id_token");
-        if (!identity.isEmpty()) {
-            client.post(
-                    path("callback"), Map.of("state", state, "code", code, "id_token", identity));
+        ReadRequest forToken =
+                client.get(path("callback"))
+                        .query("state", state)
+                        .query("code", code)
+                        .query("client_nonce", nonce);
+        if (identity.isEmpty()) {
+            return client.auth(client.ask(forToken));
         }
-        return client.auth(
-                client.ask(
-                        client.get(path("callback"))
-                                .query("state", state)
-                                .query("code", code)
-                                .query("client_nonce", nonce)));
+        // The server stores the ID token, but answers 400 with a web page. Its CLI ignores that.
+        ReadResponse posted =
+                client.postUnchecked(
+                        path("callback"),
+                        Map.of("state", state, "code", code, "id_token", identity));
+        ReadResponse reply = client.ask(forToken);
+        if (!reply.ok() && posted.status() != 400) {
+            // A gateway that has lost the ID token is the cause.
+            LoginClient.requireServer(posted);
+        }
+        return client.auth(reply);
     }
 }

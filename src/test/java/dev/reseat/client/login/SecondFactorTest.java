@@ -1,6 +1,7 @@
 package dev.reseat.client.login;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -25,6 +26,7 @@ import mockwebserver3.SocketEffect;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SecondFactorTest {
@@ -189,6 +191,34 @@ class SecondFactorTest {
         assertEquals(List.of(), asked);
         assertInstanceOf(Outcome.SignedIn.class, loginNaming("phone:000000"));
         assertEquals(List.of(new SignInQuestion.Passcode("phone")), asked);
+    }
+
+    /// Some gateways replace the body of each error with a page of their own.
+    @Test
+    void anOldCodeIsAskedForAgainAlsoIfAGatewayWordsTheRefusal() {
+        require(TOTP);
+        server.on(VALIDATE, AuthServer.TOKEN);
+        Function<RecordedRequest, MockResponse> twoPhases = server.at(LOGIN);
+        server.on(
+                LOGIN,
+                request ->
+                        request.getHeaders().get("X-Vault-MFA") == null
+                                ? twoPhases.apply(request)
+                                : AuthServer.answer(403, "<html>Forbidden</html>"));
+
+        assertInstanceOf(Outcome.SignedIn.class, loginNaming("phone:000000"));
+        assertEquals(List.of(new SignInQuestion.Passcode("phone")), asked);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"400, 1", "403, 2", "503, 1"})
+    void aGatewaysErrorIsNoWrongPasswordAlsoWithACode(int status, int requests) {
+        server.on(LOGIN, _ -> AuthServer.answer(status, "<html>Error</html>"));
+
+        VaultFailure why = VaultDouble.failure(loginNaming("phone:123456"));
+
+        assertFalse(why instanceof VaultFailure.NoToken, why::toString);
+        assertEquals(requests, server.bodies().size());
     }
 
     @Test
