@@ -144,34 +144,53 @@ final class HeaderView extends HBox {
 
     /// Hides parts until name and namespace have room for a few letters. The result doesn't depend on what was visible before.
     private void giveWay() {
-        List<Region> shown = new ArrayList<>(givesWay);
+        List<Region> wanted = new ArrayList<>(givesWay);
         // A narrow window reserves the plan's room, so that a selection moves nothing.
-        shown.removeIf(part -> isBlank(part) && !(narrow && part.equals(plan)));
+        wanted.removeIf(part -> isBlank(part) && !(narrow && part.equals(plan)));
         if (narrow) {
-            shown.remove(product);
+            wanted.remove(product);
         }
         if (tokenWarns) {
-            shown.remove(plan);
+            wanted.remove(plan);
         }
         if (tokenWarns && narrow) {
-            shown.remove(replaced);
+            wanted.remove(replaced);
         }
-        while (!shown.isEmpty()
-                && needed(shown) > getWidth() - snappedLeftInset() - snappedRightInset()) {
-            shown.removeFirst();
+        List<Region> shown = fitting(wanted);
+        // The badge for replaced files gives way before name or namespace is cut at all.
+        if (shown.contains(replaced) && needed(shown, true) > room()) {
+            wanted.remove(replaced);
+            shown = fitting(wanted);
         }
         for (Region part : givesWay) {
             Visibility.show(part, shown.contains(part) && !isBlank(part));
         }
     }
 
+    /// Drops the first parts until the others fit.
+    private List<Region> fitting(List<Region> parts) {
+        List<Region> shown = new ArrayList<>(parts);
+        while (!shown.isEmpty() && needed(shown, staysWhole(shown)) > room()) {
+            shown.removeFirst();
+        }
+        return shown;
+    }
+
+    private double room() {
+        return getWidth() - snappedLeftInset() - snappedRightInset();
+    }
+
     private static boolean isBlank(Region part) {
         return part instanceof Labeled words && words.getText().isEmpty();
     }
 
-    private double needed(List<Region> shown) {
-        // Product and token are hidden to fit the place or a plan, before name or namespace is cut.
-        boolean whole = shown.contains(token) && (shown.contains(place) || shown.contains(plan));
+    /// Product and token are hidden to fit the place or a plan, before name or namespace is cut.
+    private boolean staysWhole(List<Region> shown) {
+        return shown.contains(token) && (shown.contains(place) || shown.contains(plan));
+    }
+
+    /// @param whole true if name and namespace need their whole width, and not only a few letters
+    private double needed(List<Region> shown, boolean whole) {
         double always =
                 getManagedChildren().stream()
                         .filter(c -> !givesWay.contains(c) && !c.equals(nodePart))
