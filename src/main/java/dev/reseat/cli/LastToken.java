@@ -18,6 +18,7 @@ import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.TokenFacts;
+import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -139,12 +140,11 @@ final class LastToken {
                 "The next step %s another token: this one came from %s, which is down, and ends with this command. Set VAULT_TOKEN to one that exists, or that another auth method issues, and use --address in place of --connection."
                         .formatted(onlyOnStandbys(mount, now) ? "may need" : "needs", mount);
         out.note(text);
+        ManualStep signIn =
+                new ManualStep(ManualStep.Kind.SIGN_IN, text, List.of(), Optional.empty(), "");
         for (JsonNode next : out.document().path("next")) {
             if (next.path("before") instanceof ArrayNode before) {
-                before.insertObject(0)
-                        .put("kind", ManualStep.Kind.SIGN_IN.name())
-                        .put("text", text)
-                        .putNull("command");
+                NextCommands.describe(before.insertObject(0), signIn, signIn.command());
             }
         }
     }

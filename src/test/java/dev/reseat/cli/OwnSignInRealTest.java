@@ -16,6 +16,7 @@ import dev.reseat.servers.Steering;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +49,10 @@ class OwnSignInRealTest {
 
             Result script = user().json(MOVE).ends(3);
             assertEquals("SIGN_IN", script.text("/next/0/before/0/kind"), script::toString);
+            assertEquals(
+                    List.of("kind", "text", "command", "nodes"),
+                    List.copyOf(script.json().at("/next/0/before/0").propertyNames()),
+                    "it has the fields of every manual step");
             assertNotEquals(200, signIn(server), "nothing goes back unasked");
         }
     }
