@@ -23,6 +23,7 @@ final class JsonTypeNames {
     static final String NOT_READ = "not-read";
     static final String STOPPED = "stopped";
     static final String CANNOT_TELL = "cannot-tell";
+    static final String FAILS = "fails";
     static final String UNCLEAR = "unclear";
 
     static final List<NamedType> ALL =
@@ -60,7 +61,7 @@ final class JsonTypeNames {
                     new NamedType(Probe.Down.class, "down"),
                     new NamedType(Probe.CannotTell.class, CANNOT_TELL),
                     new NamedType(TestResult.Works.class, "works"),
-                    new NamedType(TestResult.Fails.class, "fails"),
+                    new NamedType(TestResult.Fails.class, FAILS),
                     new NamedType(TestResult.Unclear.class, UNCLEAR),
                     new NamedType(ExpectedBuild.Changes.class, "changes"),
                     new NamedType(ExpectedBuild.SameBinary.class, "same-binary"),

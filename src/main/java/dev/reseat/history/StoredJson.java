@@ -72,7 +72,8 @@ final class StoredJson {
                     JsonTypeNames.NOT_READ,
                     JsonTypeNames.STOPPED,
                     JsonTypeNames.CANNOT_TELL,
-                    JsonTypeNames.UNCLEAR);
+                    JsonTypeNames.UNCLEAR,
+                    JsonTypeNames.FAILS);
 
     private static final JsonMapper MAPPER = mapper();
 
@@ -150,6 +151,12 @@ final class StoredJson {
 
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = SaysNothing.class)
         boolean limited();
+
+        @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = SaysNothing.class)
+        boolean forwarded();
+
+        @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = SaysNothing.class)
+        boolean denied();
     }
 
     /// Jackson omits the values that equal this.
@@ -197,6 +204,7 @@ final class StoredJson {
                 .addMixIn(ReloadEvent.Stopped.class, IfAny.class)
                 .addMixIn(Probe.CannotTell.class, IfAny.class)
                 .addMixIn(TestResult.Unclear.class, IfAny.class)
+                .addMixIn(TestResult.Fails.class, IfAny.class)
                 .build();
     }
 
@@ -234,6 +242,12 @@ final class StoredJson {
                         change.of(planned, "rival", MAPPER.nullNode());
                     }
                 }
+            }
+        }
+        for (JsonNode run : plan.path("origin").path("continues")) {
+            if (run instanceof ObjectNode earlier) {
+                change.of(earlier, "deniedReads", MAPPER.createArrayNode());
+                change.of(earlier, "excusedReads", MAPPER.createArrayNode());
             }
         }
         JsonNode target = plan.path(CHOICE).path("target");
@@ -376,8 +390,13 @@ final class StoredJson {
                 otherIfUnknown(event, "code", ReloadEvent.Trouble.values());
             }
             case JsonTypeNames.STOPPED -> otherIfUnknown(event, "code", Stop.Code.values());
-            case JsonTypeNames.CANNOT_TELL, JsonTypeNames.UNCLEAR ->
+            case JsonTypeNames.CANNOT_TELL ->
                     event.putIfAbsent("limited", event.booleanNode(false));
+            case JsonTypeNames.UNCLEAR -> {
+                event.putIfAbsent("limited", event.booleanNode(false));
+                event.putIfAbsent("forwarded", event.booleanNode(false));
+            }
+            case JsonTypeNames.FAILS -> event.putIfAbsent("denied", event.booleanNode(false));
             case JsonTypeNames.CLOSED -> {
                 if (event.path("verdict") instanceof ObjectNode verdict) {
                     completeVerdict(verdict);

@@ -13,6 +13,7 @@ import dev.reseat.vault.traits.ServerTraits;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -375,10 +376,35 @@ public record ReloadPlan(
                         || (choice.scope() == ReloadScope.GLOBAL && traits().offersGlobal()));
     }
 
-    /// Returns true if a test read has to work again. A way back must reach all its mounts, whatever makes a read fail.
-    public boolean needsAgain(TestRead read) {
-        return !choice.goesBack()
-                && origin.continues().stream().anyMatch(run -> run.lostReads().contains(read));
+    /// Returns true if a test read has to work again on a node. A way back must reach all its mounts, whatever makes a read fail.
+    public boolean needsAgain(TestRead read, PlannedNode node) {
+        EarlierRun run = lastToLose(read).orElse(null);
+        if (run == null || choice.goesBack()) {
+            return false;
+        }
+        // A standby that has become active answers by itself.
+        boolean forwards =
+                node.role() != NodeRole.ACTIVE
+                        && run.excuses(read, node, EarlierRun.Excuse.FORWARDED);
+        return !forwards && !run.excuses(read, node, EarlierRun.Excuse.FAILED);
+    }
+
+    /// Returns true if an earlier run has asked the user for a test read, because its token was denied it on this node.
+    public boolean askedByHand(TestRead read, PlannedNode node) {
+        return lastToLose(read)
+                .filter(run -> run.excuses(read, node, EarlierRun.Excuse.DENIED))
+                .isPresent();
+    }
+
+    private Optional<EarlierRun> lastToLose(TestRead read) {
+        return origin.continues().reversed().stream()
+                .filter(run -> run.lostReads().contains(read))
+                .findFirst();
+    }
+
+    /// Returns true if an earlier reload has caused the denial of a test read.
+    public boolean deniedByReload(TestRead read) {
+        return origin.continues().stream().anyMatch(run -> run.deniedReads().contains(read));
     }
 
     /// The indexes of all mounts.

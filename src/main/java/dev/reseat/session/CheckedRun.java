@@ -81,7 +81,7 @@ public record CheckedRun(RunSeries series, List<ReloadEvent> check, Assessment n
         List<String> found = new ArrayList<>();
         for (ReloadEvent event : check) {
             if (event instanceof ReloadEvent.Tested t
-                    && t.result() instanceof TestResult.Fails(_, var words)) {
+                    && t.result() instanceof TestResult.Fails(_, var words, _)) {
                 found.add(
                         "%s on %s (%s)"
                                 .formatted(

@@ -190,7 +190,8 @@ class StoredJsonTest {
                 new ReloadEvent.NotRead(1, at, cell, "any words", ReloadEvent.Trouble.DENIED),
                 new ReloadEvent.Probed(
                         2, at, cell, new Probe.CannotTell(VaultFailure.RATE_LIMITED, true), 1),
-                new ReloadEvent.Tested(3, at, cell, new TestResult.Unclear("later", true), 1),
+                new ReloadEvent.Tested(
+                        3, at, cell, new TestResult.Unclear("later", true, false), 1),
                 new ReloadEvent.Stopped(
                         4, at, ReloadEvent.Cause.GATE, "No.", Stop.Code.TOKEN_REFUSED),
                 new ReloadEvent.Closed(5, at, verdict, RulesVersion.CURRENT.version()));
@@ -225,7 +226,13 @@ class StoredJsonTest {
                 EarlierRun.of(
                         p,
                         new Verdict(Verdict.Word.FAILED, "It failed.", ""),
-                        List.of(new TestRead("hello/info")));
+                        List.of(new TestRead("hello/info")),
+                        List.of(new TestRead("hello/info")),
+                        List.of(
+                                new EarlierRun.ExcusedRead(
+                                        new TestRead("hello/info"),
+                                        "bao-1",
+                                        EarlierRun.Excuse.FAILED)));
         return Plans.with(p, p.choice(), List.of(told), List.of(), p.interrupted(), p.checks())
                 .continuing(List.of(earlier));
     }
@@ -236,6 +243,32 @@ class StoredJsonTest {
         PlannedMount older = StoredJson.plan(StoredJson.of(Samples.plan())).mounts().getFirst();
         assertEquals("", older.accessor());
         assertNull(older.testRead());
+    }
+
+    @Test
+    void excusesAndDenialsAreWrittenOnlyIfThereAreAny() {
+        Verdict failed = new Verdict(Verdict.Word.FAILED, "It failed.", "");
+        List<TestRead> lost = List.of(new TestRead("hello/info"));
+        ReloadPlan plan =
+                told().continuing(
+                                List.of(
+                                        EarlierRun.of(
+                                                Samples.plan(),
+                                                failed,
+                                                lost,
+                                                List.of(),
+                                                List.of())));
+
+        assertEquals(plan, StoredJson.plan(StoredJson.of(plan)));
+        assertTrue(StoredJson.of(plan).contains("\"lostReads\":[\"hello/info\"]}"));
+        for (TestResult result :
+                List.of(
+                        new TestResult.Fails(403, "no", true),
+                        new TestResult.Unclear("no", false, true))) {
+            ReloadEvent event =
+                    new ReloadEvent.Tested(1, Samples.AT, new ReloadEvent.CellRef(0, 0), result, 1);
+            assertEquals(event, StoredJson.event(StoredJson.of(event)));
+        }
     }
 
     @Test
@@ -344,6 +377,7 @@ class StoredJsonTest {
                 Set.of(
                         "AfterFailure HEALS STAYS_DEAD",
                         "Pinning KEEP SET REMOVE",
+                        "Excuse FAILED FORWARDED DENIED",
                         "State CONNECTS STARTS BUILTIN UNTESTED UNKNOWN STANDBY_LACKS_FILE CANNOT_CONNECT CANNOT_START",
                         "ByName STOPS_SILENT STOPS_STRICT STOPS_WARNS CONTINUES_WARNS",
                         "Cause PERSON BAD_SIGN GATE DISK CRASH",

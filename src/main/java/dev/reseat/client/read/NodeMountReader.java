@@ -23,6 +23,7 @@ import tools.jackson.databind.JsonNode;
 /// Reads one mount at one node. Uses paths that don't wait for a reload, and prevents the node from forwarding the request.
 public record NodeMountReader(ReadClient client, Namespace namespace) {
     private static final String FAILS_ALIKE = "the node’s own paths fail too: ";
+    private static final String PLEASE_FORWARD = "please forward to the active node";
     private static final MountPath SYSTEM = new MountPath("sys/");
 
     public MountReading read(NodeAddress node, MountPath mount) {
@@ -232,11 +233,16 @@ public record NodeMountReader(ReadClient client, Namespace namespace) {
     }
 
     private static boolean elsewhere(ErrorBody errors) {
-        return errors.has("please forward to the active node")
+        return errors.has(PLEASE_FORWARD)
                 || errors.has("error performing token check")
                 || errors.has("local node not active but active cluster node not found")
                 || errors.has("error during forwarding RPC request")
                 || errors.text().startsWith(Answer.Lost.AGENT_GAVE_UP);
+    }
+
+    /// Returns true if a standby leaves a request to the active node.
+    static boolean forwards(ReadResponse reply) {
+        return reply.status() == 307 || reply.errors().has(PLEASE_FORWARD);
     }
 
     /// Such errors say nothing about the mount.

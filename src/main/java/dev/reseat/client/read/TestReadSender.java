@@ -43,6 +43,9 @@ public record TestReadSender(ReadClient client, Namespace namespace) {
                     reply.status(), "the plugin answered with status " + reply.status());
         }
         VaultFailure why = FailureParser.of(reply);
+        if (NodeMountReader.forwards(reply)) {
+            return new TestResult.Unclear(why.brief(), false, true);
+        }
         boolean refused = why instanceof VaultFailure.Rejected || !why.leavesOpen();
         if (!refused || NodeMountReader.isTransient(reply.errors())) {
             return TestResult.Unclear.of(why);
@@ -51,7 +54,9 @@ public record TestReadSender(ReadClient client, Namespace namespace) {
         return new NodeMountReader(client, namespace)
                 .nodeFailure(node, reply.status(), words)
                 .<TestResult>map(TestResult.Unclear::new)
-                .orElse(new TestResult.Fails(reply.status(), words));
+                .orElse(
+                        new TestResult.Fails(
+                                reply.status(), words, why instanceof VaultFailure.Denied));
     }
 
     private static TestResult works(ReadResponse reply) {

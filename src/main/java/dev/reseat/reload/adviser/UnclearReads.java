@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Finds the test reads that only the user can decide. A gateway's error may have replaced the plugin's.
+/// Finds the test reads that only the user can decide. A gateway's error may have replaced the plugin's, or the token lacked the right.
 final class UnclearReads {
     private UnclearReads() {}
 
@@ -27,13 +27,18 @@ final class UnclearReads {
                         .forEach(m -> reloadedSince.add(run.plan().mounts().get(m).path()));
             }
         }
+        String why =
+                reads.isEmpty()
+                        ? "It worked before an earlier reload, and the repair’s token was denied it."
+                        : "It worked before the reload, and the run got no result afterwards.";
+        reads.addAll(TestSentences.denied(runs));
         if (reads.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(
                 new ManualStep(
                         ManualStep.Kind.TRY_READ,
-                        "Read %s by hand, and continue only if that works. It worked before the reload, and the run got no result afterwards."
-                                .formatted(Plurals.some(reads))));
+                        "Read %s by hand, and continue only if that works. %s"
+                                .formatted(Plurals.some(reads), why)));
     }
 }

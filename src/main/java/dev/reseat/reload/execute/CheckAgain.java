@@ -17,6 +17,7 @@ import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.RunReporting;
 import dev.reseat.reload.state.StepReports;
 import dev.reseat.reload.state.StepState;
+import dev.reseat.reload.state.TestComparison;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.TestRead;
@@ -452,11 +453,17 @@ public final class CheckAgain {
             boolean setAnew =
                     seen instanceof MountReading.Own own
                             && !own.configuredVersion().equals(plannedVersion(run, place));
-            if (run.cells().at(place).tests().unanswered() && run.touched(place) && !setAnew) {
+            TestComparison tests = run.cells().at(place).tests();
+            if (tests.unanswered()
+                    && run.touched(place)
+                    && !setAnew
+                    && !tests.blamesToken(result)) {
                 recorder.record((n, at) -> new ReloadEvent.Tested(n, at, place, result, 0));
             }
             switch (result) {
                 case TestResult.Works _ -> {}
+                case TestResult.Fails f when tests.blamesToken(f) ->
+                        untold.add(read + " on " + node.name() + ": " + f.words());
                 case TestResult.Fails _ -> impaired.add(read + " fails on " + node.name());
                 case TestResult.Unclear u ->
                         untold.add(read + " on " + node.name() + ": " + u.why());

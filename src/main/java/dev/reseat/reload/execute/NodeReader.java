@@ -191,7 +191,7 @@ final class NodeReader {
         boolean useful =
                 ended
                         ? cell.probe() instanceof Probe.Serves && cell.tests().comparable()
-                        : cell.probeBefore() instanceof Probe.Serves
+                        : (cell.probeBefore() instanceof Probe.Serves || showsRight(cell))
                                 && cell.tests().before() == null;
         if (!useful) {
             return;
@@ -201,6 +201,13 @@ final class NodeReader {
         long took = clock.elapsedHere().minus(start).toMillis();
         recorder.record(
                 (n, at) -> new ReloadEvent.Tested(n, at, new CellRef(mount, node), result, took));
+    }
+
+    /// The server checks the token's rights for a mount that is down too. A denial after the repair is then known to be old or new.
+    private static boolean showsRight(Cell cell) {
+        return cell.tests().lostEarlier()
+                && cell.probeBefore() instanceof Probe.Down d
+                && !d.silent();
     }
 
     /// Probes a mount, unless the node was silent in this round or too many mounts hang.

@@ -5,6 +5,7 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.NotRead;
 import dev.reseat.reload.ReloadEvent.Trouble;
 import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.answer.TestResult;
 import dev.reseat.vault.plugins.PluginBuild;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -206,6 +207,14 @@ public record Cell(
                 && has(Trouble.FORWARDED)
                 && probeBefore instanceof Probe.CannotTell
                 && probe instanceof Probe.CannotTell;
+    }
+
+    /// Returns true if the node left the test read to the active one before the step, or every question about the mount.
+    public boolean forwardedTestBefore() {
+        if (tests.before() instanceof TestResult.Unclear unclear) {
+            return unclear.forwarded();
+        }
+        return before == null && has(Trouble.FORWARDED) && probeBefore instanceof Probe.CannotTell;
     }
 
     /// Returns true if version or sha256 differ from those before the step.

@@ -317,12 +317,17 @@ public final class ReloadRun {
     /// Returns true if a node has shown that a mount works as planned since its reload, as far as this token and server can
     /// tell. Every next step and every green verdict rests on this.
     public boolean confirmed(CellRef place) {
+        return confirmedAsAllowed(place) && !cells.at(place).tests().lacksRight();
+    }
+
+    /// Like [#confirmed], but without a lost test read that this token may not try. Another reload would show no more.
+    public boolean confirmedAsAllowed(CellRef place) {
         Cell cell = cells.at(place);
         if (nodes.get(place.node()).unseen() != null) {
             // Only its report gives such a node this state.
             return cell.state() instanceof CellState.Unverified;
         }
-        if (cell.tests().unanswered()) {
+        if (cell.tests().unanswered() && !cell.tests().lacksRight()) {
             return false;
         }
         return switch (cell.state()) {

@@ -277,8 +277,8 @@ final class RunFold {
     private ReloadRun cell(CellRef place, Cell updated, ReloadEvent event) {
         TestRead read = plan.mounts().get(place.mount()).testRead();
         Cell changed =
-                read != null && plan.needsAgain(read)
-                        ? updated.withTests(updated.tests().afterLoss())
+                read != null && plan.needsAgain(read, plan.nodes().get(place.node()))
+                        ? updated.withTests(updated.tests().afterLoss(plan.deniedByReload(read)))
                         : updated;
         int number = run.stepOf(place);
         Step step = plan.steps().get(number);

@@ -354,7 +354,7 @@ public record ReloadResults(
         return p.cell().state() instanceof CellState.Unknown
                 // With this token or route, the server's answer may be the only evidence.
                 ? done && asked(run, p) && p.cell().responds() && !run.behind(p.place())
-                : run.confirmed(p.place());
+                : run.confirmedAsAllowed(p.place());
     }
 
     private static boolean everywhere(ReloadRun run, int mount) {

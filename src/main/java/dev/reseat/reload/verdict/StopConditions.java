@@ -12,6 +12,7 @@ import dev.reseat.reload.state.Cell;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.TestRead;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Probe;
 import java.util.Optional;
@@ -113,12 +114,23 @@ public final class StopConditions {
         ReloadPlan plan = run.plan();
         boolean fine =
                 plan.nodes().get(place.node()).unseen() == null
-                        ? run.confirmed(place) || revivedAsPredicted(run, place)
+                        ? run.confirmed(place)
+                                || revivedAsPredicted(run, place)
+                                || leftToUser(run, place)
                         : place.node() != plan.askedNode(plan.steps().get(run.stepOf(place)))
                                 || run.cells().at(place).probe() != null
                                 || plan.goesThroughProbedStandby(
                                         plan.steps().get(run.stepOf(place)));
         return fine ? Optional.empty() : Optional.of("couldn’t be checked on");
+    }
+
+    /// A denied test read stops a series once at each node. *Continue* begins at the first node again, and could never pass it.
+    private static boolean leftToUser(ReloadRun run, CellRef place) {
+        ReloadPlan plan = run.plan();
+        TestRead read = plan.mounts().get(place.mount()).testRead();
+        return read != null
+                && run.confirmedAsAllowed(place)
+                && plan.askedByHand(read, plan.nodes().get(place.node()));
     }
 
     /// Returns true if a dead mount answers again with the planned build. That it can't save yet says nothing against the rest,

@@ -9,9 +9,13 @@ import dev.reseat.text.Plurals;
 import dev.reseat.vault.TestRead;
 import dev.reseat.vault.answer.TestResult;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /// Says what the test reads of a run showed.
@@ -38,11 +42,20 @@ public final class TestSentences {
                 lines,
                 "Still works, but with other fields or another number of names: ",
                 t -> t.stillWorks() && !sameForm(t));
-        all.add(lines, "Worked before, but couldn’t be tried again: ", TestComparison::unanswered);
+        all.add(
+                lines,
+                "Worked before, but couldn’t be tried again: ",
+                TestSentences::withoutResult);
+        List<String> denied = denied(List.of(run));
+        if (!denied.isEmpty()) {
+            lines.add(
+                    "Your token was denied %s. Read that by hand with another token."
+                            .formatted(Plurals.some(denied)));
+        }
         all.add(
                 lines,
                 "Already failed before: ",
-                t -> t.before() instanceof TestResult.Fails && !t.worksAgain());
+                t -> t.before() instanceof TestResult.Fails && !t.worksAgain() && !t.required());
         return lines;
     }
 
@@ -67,7 +80,36 @@ public final class TestSentences {
     ///
     /// @param mounts selects the mounts whose reads count
     public static List<String> unanswered(ReloadRun run, Predicate<PlannedMount> mounts) {
-        return new TestSentences(run).reads(mounts, TestComparison::unanswered);
+        return new TestSentences(run).reads(mounts, TestSentences::withoutResult);
+    }
+
+    /// Names the lost reads that the token of their last reload was denied, each with its nodes.
+    ///
+    /// @param runs the oldest first
+    public static List<String> denied(List<ReloadRun> runs) {
+        Map<TestRead, Set<String>> nodes = new LinkedHashMap<>();
+        for (ReloadRun run : runs) {
+            for (ReloadRun.Placed p : run.placedCells().toList()) {
+                TestRead read = p.mount().testRead();
+                if (read == null || !run.touched(p.place())) {
+                    continue;
+                }
+                Set<String> here = nodes.computeIfAbsent(read, _ -> new TreeSet<>());
+                if (p.cell().tests().lacksRight()) {
+                    here.add(p.node().name());
+                } else {
+                    here.remove(p.node().name());
+                }
+            }
+        }
+        return nodes.entrySet().stream()
+                .filter(e -> !e.getValue().isEmpty())
+                .map(e -> e.getKey() + " on " + Plurals.some(List.copyOf(e.getValue())))
+                .toList();
+    }
+
+    private static boolean withoutResult(TestComparison tests) {
+        return tests.unanswered() && !tests.lacksRight();
     }
 
     private static boolean sameForm(TestComparison tests) {

@@ -17,18 +17,24 @@ public sealed interface TestResult {
     /// The server or the plugin refused.
     ///
     /// @param words the server's error text, or ours if it gave none
-    record Fails(int status, String words) implements TestResult {}
+    /// @param denied true for the answer to a token that lacks the right. A plugin can give the same one.
+    record Fails(int status, String words, boolean denied) implements TestResult {
+        public Fails(int status, String words) {
+            this(status, words, false);
+        }
+    }
 
     /// The result says nothing about the mount: forwarded, no answer, a bad token, or a path that is no test.
     ///
     /// @param limited true if a limit has refused the read
-    record Unclear(String why, boolean limited) implements TestResult {
+    /// @param forwarded true if the node leaves this read to the active one
+    record Unclear(String why, boolean limited, boolean forwarded) implements TestResult {
         public Unclear(String why) {
-            this(why, false);
+            this(why, false, false);
         }
 
         public static Unclear of(VaultFailure why) {
-            return new Unclear(why.brief(), why instanceof VaultFailure.RateLimited);
+            return new Unclear(why.brief(), why instanceof VaultFailure.RateLimited, false);
         }
     }
 }

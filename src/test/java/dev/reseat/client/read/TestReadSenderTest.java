@@ -10,6 +10,8 @@ import dev.reseat.vault.answer.TestResult;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Sends a read that a person named for a mount.
 class TestReadSenderTest {
@@ -54,11 +56,30 @@ class TestReadSenderTest {
                 new TestResult.Fails(500, "no key"),
                 answered(500, "{\"errors\":[\"1 error occurred:\\n\\t* no key\\n\\n\"]}"));
         assertEquals(
-                new TestResult.Fails(403, "the token lacks read on one/config"),
+                new TestResult.Fails(403, "the token lacks read on one/config", true),
                 answered(403, PlayedCluster.DENIED));
         assertEquals(
                 new TestResult.Fails(404, "the server has nothing by that name"),
                 answered(404, "{\"errors\":[]}"));
+    }
+
+    @Test
+    void aPluginsOwn403IsNoDenial() {
+        assertEquals(
+                new TestResult.Fails(403, "no license", false),
+                answered(403, "{\"errors\":[\"1 error occurred:\\n\\t* no license\\n\\n\"]}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "307, '', true",
+        "500, please forward to the active node, true",
+        "500, context canceled, false"
+    })
+    void aForwardedReadIsToldFromOtherUnclearOnes(int status, String words, boolean forwarded) {
+        TestResult result = answered(status, "{\"errors\":[\"" + words + "\"]}");
+
+        assertEquals(forwarded, assertInstanceOf(TestResult.Unclear.class, result).forwarded());
     }
 
     @Test

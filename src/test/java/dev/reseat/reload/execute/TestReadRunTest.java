@@ -56,6 +56,10 @@ class TestReadRunTest {
     }
 
     private static ReloadPlan withTestRead(ReloadPlan p) {
+        return withTestRead(p, "docs-0/config");
+    }
+
+    static ReloadPlan withTestRead(ReloadPlan p, String path) {
         List<PlannedMount> tested =
                 p.mounts().stream()
                         .map(m ->
@@ -69,7 +73,7 @@ class TestReadRunTest {
                                         "",
                                         false,
                                         m.path().value().equals("docs-0/")
-                                                ? new TestRead("docs-0/config")
+                                                ? new TestRead(path)
                                                 : null,
                                         null))
                         .toList();
@@ -224,7 +228,7 @@ class TestReadRunTest {
     }
 
     /// Advises while only the first of three mounts runs the new version.
-    private static NextSteps advice(RunSeries series) {
+    static NextSteps advice(RunSeries series) {
         List<Mount> mounts =
                 List.of(
                         Example.mount("docs-0/", "docs", Plans.NEW.version(), Plans.NEW),
