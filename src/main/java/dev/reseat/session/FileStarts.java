@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Searches the history for starts from the files that versions share. Reads only until each node has one. Not thread-safe.
+/// Searches the history for starts from the files that versions share. Reads only until one has run on each node. Not thread-safe.
 final class FileStarts {
     /// Limits the runs that are searched for one plugin.
     private static final int RUNS = 20;

@@ -40,6 +40,7 @@ final class StandingFailures {
     private final InstantSource clock;
     private final Instant opened;
     private final FileStarts starts;
+    private final EvidenceProbes probes;
 
     /// A change that was seen once holds, whatever the cluster shows later.
     private final Map<FailedReload, Change> changes = new HashMap<>();
@@ -62,6 +63,7 @@ final class StandingFailures {
         this.clock = clock;
         this.opened = opened;
         this.starts = new FileStarts(connection, runs);
+        this.probes = new EvidenceProbes(connection.cluster());
     }
 
     /// Returns the result of the last update.
@@ -123,7 +125,7 @@ final class StandingFailures {
                         doubts,
                         memory.unreadSince(clock.instant().minus(FailedReload.RECENT)),
                         memory.unreadSince(Instant.MIN),
-                        starts.of(snapshot),
+                        probes.complete(starts.of(snapshot), snapshot),
                         memory.writing());
     }
 

@@ -354,9 +354,11 @@ class ReplacedFileTest {
                         Set.of(rivalThen),
                         new MountLocation(Namespace.ROOT, new MountPath(mount)),
                         "",
+                        true,
                         new FailedReload.At("bao-0", Example.address("bao-0"), false),
                         FileStart.Outcome.WORKED,
-                        Example.START);
+                        Example.START,
+                        List.of());
         return new SharedFiles(now, FailedReloads.NONE.with(List.of(start)))
                 .doubt(rows.getFirst()).map(doubt -> doubt.other().build()).stream().toList();
     }

@@ -95,9 +95,11 @@ public final class StartResults {
                             others,
                             plan.locate(mount),
                             "",
+                            true,
                             node,
                             outcome,
-                            ended));
+                            ended,
+                            List.of()));
         }
     }
 
@@ -184,9 +186,11 @@ public final class StartResults {
                         others(build, c.before(), Stream.ofNullable(c.rival())),
                         new MountLocation(plan.origin().namespace(), c.config().engine()),
                         c.config().name(),
+                        !plan.changesSettings(),
                         new FailedReload.At(active.name(), active.asked(), false),
                         outcome,
-                        ended));
+                        ended,
+                        List.of()));
     }
 
     /// Plans of 0.8.0 name no rival, but the builds that a mount has left were registered too.

@@ -5,12 +5,15 @@ import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.plugins.Versions;
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 
 /// A start by Reseat that has shown something about the file of a catalog row.
 ///
 /// @param others the other builds that the catalog is known to have had by then; without a sha256 if only the version is known
 /// @param connection the name of the database connection that was started, below this mount; empty if the mount itself was
+/// @param reloaded true if that mount was reloaded, which closes all its connections; false if one connection was moved
+/// @param probed the mount's rows that the reading had left without a probe, each with one of its own
 public record FileStart(
         PluginType type,
         String plugin,
@@ -18,9 +21,11 @@ public record FileStart(
         Set<PluginBuild> others,
         MountLocation mount,
         String connection,
+        boolean reloaded,
         FailedReload.At node,
         Outcome outcome,
-        Instant at) {
+        Instant at,
+        List<ExternalMounts.Row> probed) {
     public enum Outcome {
         WORKED,
         /// The program has run, and failed afterwards.
@@ -30,6 +35,12 @@ public record FileStart(
 
     public FileStart {
         others = Set.copyOf(others);
+        probed = List.copyOf(probed);
+    }
+
+    public FileStart withProbed(List<ExternalMounts.Row> rows) {
+        return new FileStart(
+                type, plugin, build, others, mount, connection, reloaded, node, outcome, at, rows);
     }
 
     /// Returns true if the file had this build, and false if it had any other.

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Says what a file holds that several versions of a plugin are registered with. No server shows that, so the only evidence is
@@ -147,6 +148,30 @@ public final class SharedFiles {
                 new Doubt(row, own ? rivals.getFirst() : tried, why, own ? start.mount() : null));
     }
 
+    /// Returns true if a row's build was the last to run from its file at the active node. A later wrong sum of another build fits that.
+    public boolean hasRun(Plugin row) {
+        FailedReload.At active = hosts(row).getFirst();
+        return startsAt(row, active.name(), active.asked())
+                .filter(start -> start.ran() || isOf(start, row))
+                .findFirst()
+                .filter(start -> start.ran() && isOf(start, row))
+                .filter(start -> !overtaken(start, active.asked()))
+                .isPresent();
+    }
+
+    /// Returns true if the reload of an engine has closed its connections, and a row has failed on its sum for them.
+    public boolean leftClosed(MountLocation engine, Plugin row) {
+        FailedReload.At active = hosts(row).getFirst();
+        return evidence(row, active.name(), active.asked())
+                .filter(start -> !start.ran() && isOf(start, row))
+                .filter(start -> start.reloaded() && start.mount().equals(engine))
+                .isPresent();
+    }
+
+    private boolean isOf(FileStart start, Plugin row) {
+        return sameProgram(row, row(start).orElseThrow());
+    }
+
     private boolean stands(FileStart start) {
         return history.standing().stream()
                 .anyMatch(f ->
@@ -166,20 +191,19 @@ public final class SharedFiles {
         return Optional.of(new Doubt(row, highest, why, null));
     }
 
-    /// Returns true if each node that runs a row has a start, so that older ones can't matter.
+    /// Returns true if a build has run from a row's file on each of its nodes, so that older starts can't matter.
     public boolean startedEverywhere(Plugin row) {
         return hosts(row).stream()
-                .allMatch(node -> newest(row, node.name(), node.asked()).isPresent());
+                .allMatch(n -> startsAt(row, n.name(), n.asked()).anyMatch(FileStart::ran));
     }
 
     private Optional<FileStart> evidence(Plugin row, String node, NodeAddress asked) {
-        return newest(row, node, asked).filter(start -> !overtaken(start, asked));
+        return startsAt(row, node, asked).findFirst().filter(start -> !overtaken(start, asked));
     }
 
-    private Optional<FileStart> newest(Plugin row, String node, NodeAddress asked) {
+    private Stream<FileStart> startsAt(Plugin row, String node, NodeAddress asked) {
         return starts.getOrDefault(highest(row), List.of()).stream()
-                .filter(start -> start.node().covers(node, asked))
-                .findFirst();
+                .filter(start -> start.node().covers(node, asked));
     }
 
     /// Returns true if a mount contradicts its start, because somebody else has started it since. So it does if it is gone, because
@@ -188,7 +212,9 @@ public final class SharedFiles {
         if (!start.connection().isEmpty()) {
             return connectionOvertaken(start);
         }
-        List<ExternalMounts.Row> rows = listed.getOrDefault(start.mount(), List.of());
+        List<ExternalMounts.Row> rows =
+                new ArrayList<>(listed.getOrDefault(start.mount(), List.of()));
+        rows.addAll(start.probed());
         for (ExternalMounts.Row now : rows) {
             if (now.node().equals(node) && now.unanswered().isEmpty()) {
                 return now.down().isEmpty()
@@ -200,6 +226,10 @@ public final class SharedFiles {
     }
 
     private boolean connectionOvertaken(FileStart start) {
+        if (!start.ran()) {
+            // No reading shows that a connection works again, so this would never end otherwise.
+            return !stands(start);
+        }
         if (history.open()
                 .anyMatch(f ->
                         f.mount().equals(start.mount())
