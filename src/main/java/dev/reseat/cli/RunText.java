@@ -22,6 +22,7 @@ import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.PluginBuild;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -118,6 +119,7 @@ final class RunText {
 
     /// Quotes and explains the errors of a run.
     static void printMessages(ReloadRun run, Optional<Catalog> catalog, Output out) {
+        Set<String> said = new HashSet<>();
         messages(run).entrySet().stream()
                 .limit(QUOTED)
                 .forEach(message -> {
@@ -130,7 +132,9 @@ final class RunText {
                                                     .toList())
                                     + ": "
                                     + error);
-                    advice(run, catalog, message).ifPresent(advice -> out.say("    " + advice));
+                    advice(run, catalog, message)
+                            .filter(said::add)
+                            .ifPresent(advice -> out.say("    " + advice));
                 });
     }
 
@@ -173,7 +177,9 @@ final class RunText {
                         words,
                         run.plan().traits().product(),
                         new ErrorSources(run, Damage.atEnd(run))
-                                .of(words, message.getValue().stream().map(Place::node).toList()),
+                                .ofCause(
+                                        words,
+                                        message.getValue().stream().map(Place::node).toList()),
                         run.plan().nodes().getFirst().asked(),
                         files.stream().findFirst().filter(_ -> files.size() == 1))
                 .filter(_ -> !unsaved)

@@ -450,6 +450,12 @@ public final class PluginErrorGuide {
         return is(Fault.OLD_SDK, words);
     }
 
+    /// Returns true if two errors have one known cause, whatever the server has wrapped around it.
+    public static boolean sameCause(String words, String other) {
+        Optional<Known> cause = known(words, Request.RELOAD);
+        return cause.isPresent() && cause.equals(known(other, Request.RELOAD));
+    }
+
     private static boolean is(Fault fault, String words) {
         return known(words, Request.RELOAD).filter(k -> k.fault() == fault).isPresent();
     }

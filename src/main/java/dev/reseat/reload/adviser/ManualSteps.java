@@ -314,8 +314,17 @@ record ManualSteps(Situation s) {
         for (Assessed mount : mounts) {
             String error = errors.get(mount.location());
             if (error != null) {
+                Set<String> alike = new TreeSet<>(nodes.getOrDefault(error, Set.of()));
+                s.damage().places().stream()
+                        .filter(p -> p.mount().equals(mount.location()))
+                        .filter(p -> PluginErrorGuide.sameCause(error, p.words()))
+                        .forEach(p -> alike.add(p.node()));
+                s.now().failuresOf(mount.location()).stream()
+                        .filter(f -> f.node().named() && !f.suspected())
+                        .filter(f -> PluginErrorGuide.sameCause(error, f.words()))
+                        .forEach(f -> alike.add(f.node().name()));
                 String text =
-                        explain(error, List.copyOf(nodes.getOrDefault(error, Set.of())), mount)
+                        explain(error, List.copyOf(alike), mount)
                                 .map(PluginErrorGuide.Advice::sentences)
                                 .orElse(
                                         "Remove what has made %s fail. The server log may say more."

@@ -185,7 +185,13 @@ record Preparations(Situation s, StepPlanner planner) {
         if (cures.copied(found)) {
             return new Needed(List.of(), Optional.of(cures.copiedTo(reload)));
         }
-        return Needed.of(List.of(cures.before(reload, found).on(cures.nodesToRepair(reload))));
+        List<ManualStep> steps = new ArrayList<>();
+        steps.add(cures.before(reload, found).on(cures.nodesToRepair(reload)));
+        // A shared file has a comparison of its own.
+        if (ManualStep.comparisons(plan).isEmpty()) {
+            cures.otherFiles(reload).ifPresent(steps::add);
+        }
+        return Needed.of(steps);
     }
 
     private boolean noneDown(List<MountPath> mounts) {

@@ -211,6 +211,25 @@ final class RunCures {
                 "");
     }
 
+    /// A run stops at the first node with a wrong or missing file. Without this step, each attempt would repair one node.
+    Optional<ManualStep> otherFiles(NextStep repair) {
+        List<String> repaired = nodesToRepair(repair);
+        List<String> nodes =
+                failures.causes().stream()
+                        .limit(1)
+                        .filter(PluginErrorGuide::needsRegisteredFile)
+                        .flatMap(cause -> sources.withoutCause(cause).stream())
+                        .filter(repaired::contains)
+                        .toList();
+        if (nodes.isEmpty()) {
+            return Optional.empty();
+        }
+        String text =
+                "Check that file on %s too. The plugin hasn’t started there either, and only the server log tells why."
+                        .formatted(Plurals.some(nodes));
+        return Optional.of(new ManualStep(Kind.CHECK_FILES, text).on(nodes));
+    }
+
     /// Names the nodes of the failure that a step repairs. The step itself may take all nodes in turn. Empty if only a
     /// report without a name tells of it.
     List<String> nodesToRepair(NextStep repair) {
@@ -237,7 +256,7 @@ final class RunCures {
 
     private Optional<Advice> explain(String message, List<String> nodes, Optional<String> file) {
         NodeAddress asked = plan.nodes().getFirst().asked();
-        List<String> at = sources.of(message, unsure(nodes) ? List.of() : nodes);
+        List<String> at = sources.ofCause(message, unsure(nodes) ? List.of() : nodes);
         return PluginErrorGuide.explain(message, plan.traits().product(), at, asked, file);
     }
 
