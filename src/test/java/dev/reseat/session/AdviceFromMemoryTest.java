@@ -13,6 +13,7 @@ import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadEvent.Surveyed;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.adviser.MountAdvice;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.journal.JournalException;
@@ -111,6 +112,37 @@ class AdviceFromMemoryTest {
 
         assertEquals(List.of(), rig.standing());
         assertEquals(new Recommendation.Nothing(), next(second).best());
+    }
+
+    @Test
+    void theAdviceEndsOnceTwoReloadsHaveEachMadeTheOtherMountFail() throws JournalException {
+        succeeds("billing/", neighbor("crm/"));
+
+        NextSteps next = next(succeeds("crm/", neighbor("billing/")));
+
+        assertEquals(new Recommendation.Check(), next.best());
+        assertEquals(1, next.of(NextStep.Kind.HEAL).size(), "a third attempt is still offered");
+        Session status = rig.session();
+        List<MountAdvice> advice = status.advice(status.read(), true);
+        NextSteps ofStatus =
+                advice.stream()
+                        .filter(a -> a.series().isPresent())
+                        .findFirst()
+                        .orElseThrow()
+                        .steps();
+        assertEquals(new Recommendation.Nothing(), ofStatus.best());
+        assertTrue(ofStatus.notes().contains(next.first().getFirst().text()));
+        assertEquals(List.of("billing/ on bao-0"), rig.standing());
+    }
+
+    @Test
+    void aReloadThatHarmsNoNeighborStartsThatCountAnew() throws JournalException {
+        succeeds("billing/", neighbor("crm/"), neighbor("payroll/"));
+        succeeds("crm/");
+
+        ReloadRun run = succeeds("crm/", neighbor("billing/"));
+
+        assertEquals(NextStep.Kind.HEAL, recommended(run).kind());
     }
 
     private List<HistoryCheck.Code> checksIfDue(String path) throws JournalException {

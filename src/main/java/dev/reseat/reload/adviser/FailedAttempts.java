@@ -18,11 +18,19 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Finds the builds that have failed twice at a node, the second time in one series, with no success there since. A crash or a lost answer counts
-/// as a failure.
+/// as a failure. The failures of neighbors have their own count.
 final class FailedAttempts {
 
     /// @param node empty if the result is about whichever node serves
-    private record Spot(PluginType type, String plugin, String version, String node) {}
+    private record Spot(PluginType type, String plugin, String version, String node) {
+        boolean isIn(ReloadPlan plan) {
+            return (node.isEmpty() || plan.nodes().stream().anyMatch(n -> n.name().equals(node)))
+                    && plan.mounts().stream()
+                            .filter(m -> m.path().type() == type && m.plugin().equals(plugin))
+                            .map(m -> ReloadPlan.starts(plan.choice(), m).version())
+                            .anyMatch(version::equals);
+        }
+    }
 
     private record Place(MountLocation mount, String node) {}
 
@@ -31,6 +39,11 @@ final class FailedAttempts {
 
     /// The mounts that failed as neighbors, or stayed unseen. That was their first attempt.
     private final Set<Place> suspected = new HashSet<>();
+
+    /// Counts the runs in a row in which a build has started well at a node, and a neighbor has failed there.
+    private final Map<Spot, Integer> harmful = new HashMap<>();
+
+    private final Set<Place> worked = new HashSet<>();
 
     /// @param earlier the open failures from before the series, which were first attempts
     /// @param runs the oldest first
@@ -44,10 +57,19 @@ final class FailedAttempts {
     private void add(ReloadRun run) {
         ReloadResults results = ReloadResults.of(run);
         List<FailedReload> own = results.failed().stream().filter(f -> !f.ofNeighbor()).toList();
-        forgetSuccesses(
-                run,
-                results.succeeded(),
-                own.stream().map(FailedAttempts::spot).collect(Collectors.toSet()));
+        Set<Spot> failed = own.stream().map(FailedAttempts::spot).collect(Collectors.toSet());
+        Set<Spot> started = started(run, results.succeeded());
+        countHarm(started, results.failed());
+        harmful.keySet().removeAll(failed);
+        for (ReloadResults.Success s : results.succeeded()) {
+            Place place = new Place(s.mount(), name(s.node()));
+            suspected.remove(place);
+            worked.add(place);
+        }
+        // A success shows that the cause is gone, unless another mount has failed there.
+        started.removeAll(failed);
+        once.keySet().removeAll(started);
+        twice.keySet().removeAll(started);
         if (run.plan().choice().goesBack()) {
             suspected.clear();
         }
@@ -68,22 +90,33 @@ final class FailedAttempts {
                         suspected.add(new Place(run.plan().locate(p.mount()), p.node().name())));
     }
 
-    /// A success shows that the cause is gone, unless another mount of the same run has failed there.
-    private void forgetSuccesses(
-            ReloadRun run, List<ReloadResults.Success> succeeded, Set<Spot> failed) {
+    private static Set<Spot> started(ReloadRun run, List<ReloadResults.Success> succeeded) {
         Map<MountLocation, String> plugins = new HashMap<>();
         run.plan().mounts().forEach(m -> plugins.put(run.plan().locate(m), m.plugin()));
-        for (ReloadResults.Success s : succeeded) {
-            Spot spot =
-                    new Spot(
-                            s.mount().path().type(),
-                            plugins.getOrDefault(s.mount(), ""),
-                            s.build().version(),
-                            name(s.node()));
-            suspected.remove(new Place(s.mount(), name(s.node())));
-            if (!failed.contains(spot)) {
-                once.remove(spot);
-                twice.remove(spot);
+        return succeeded.stream()
+                .map(s ->
+                        new Spot(
+                                s.mount().path().type(),
+                                plugins.getOrDefault(s.mount(), ""),
+                                s.build().version(),
+                                name(s.node())))
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /// A neighbor that is found down may have been so before, unless this series has seen it working.
+    private void countHarm(Set<Spot> started, List<FailedReload> failures) {
+        Set<String> nodes =
+                failures.stream()
+                        .filter(f -> f.ofNeighbor() && !f.doubted())
+                        .filter(f -> f.halfStarted() || worked.contains(place(f)))
+                        .map(f -> name(f.node()))
+                        .collect(Collectors.toSet());
+        failures.forEach(f -> worked.remove(place(f)));
+        for (Spot spot : started) {
+            if (nodes.contains(spot.node())) {
+                harmful.merge(spot, 1, Integer::sum);
+            } else {
+                harmful.remove(spot);
             }
         }
     }
@@ -111,5 +144,10 @@ final class FailedAttempts {
                         plan.nodes().stream().anyMatch(n -> f.node().covers(n.name(), n.asked())))
                 .filter(f -> Repair.starts(plan, f))
                 .findFirst();
+    }
+
+    /// Returns true if a plan starts a build at a node where its last two reloads have each made a neighbor fail.
+    boolean harmedNeighborsTwice(ReloadPlan plan) {
+        return harmful.entrySet().stream().anyMatch(e -> e.getValue() > 1 && e.getKey().isIn(plan));
     }
 }

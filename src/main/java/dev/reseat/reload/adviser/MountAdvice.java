@@ -44,8 +44,11 @@ public record MountAdvice(
                 && possible.stream().anyMatch(s -> s.kind() == Kind.CONTINUE);
     }
 
-    /// Returns true if it recommends a step to send, or one by hand.
+    /// Returns true if it recommends a step to send, or one by hand, or leaves a repair to the user.
     public boolean leadsOn() {
-        return steps.recommended().isPresent() || !steps.beforeCheck().isEmpty();
+        boolean leftToUser =
+                steps.best() instanceof Recommendation.Nothing
+                        && steps.offers().stream().anyMatch(offer -> offer.step().repairs());
+        return steps.recommended().isPresent() || !steps.beforeCheck().isEmpty() || leftToUser;
     }
 }

@@ -285,6 +285,24 @@ sealed interface Objection {
         }
     }
 
+    /// It repeats a reload that has made a neighbor fail twice. The reloaded mounts respond, so that is no reason to go back.
+    record NeighborsFailedTwice() implements Objection {
+        @Override
+        public Holds holds() {
+            return Holds.EVERYTHING;
+        }
+
+        @Override
+        public List<ManualStep> cure() {
+            return new FailedTwice().cure();
+        }
+
+        @Override
+        public Optional<String> note() {
+            return Optional.of("Two reloads have each made another mount fail.");
+        }
+    }
+
     /// The last retry of a reported failure got too few reports. Another one would end alike.
     record TooFewReports(FailedReload failure, Namespace here) implements Objection {
         /// The retry may have worked, so a missing report is no reason to go back.

@@ -114,12 +114,17 @@ final class Objections {
                                 refusedTwice(step),
                                 overwritesSetting(plan),
                                 relapse(step, plan))
-                        .flatMap(Optional::stream)
+                        .<Objection>flatMap(Optional::stream)
                         .toList();
-        // A restart starts the build too, so it waits for all other objections.
-        return found.isEmpty()
-                ? standbysNeedRestart(plan).or(() -> missedVersion(plan)).stream().toList()
-                : found;
+        // These hold all steps, and a restart starts the build too. So they wait for all others.
+        if (!found.isEmpty()) {
+            return found;
+        }
+        return neighborsFailedTwice(step, plan)
+                .or(() -> standbysNeedRestart(plan))
+                .or(() -> missedVersion(plan))
+                .stream()
+                .toList();
     }
 
     private Optional<Objection> stop(FollowUp step, ReloadPlan plan) {
@@ -425,6 +430,12 @@ final class Objections {
                 s.attempts().repeatedBy(plan).isPresent()
                         && !new RunCures(s).copied(planner.files(s.run(), plan));
         return connection || mount ? Optional.of(new Objection.FailedTwice()) : Optional.empty();
+    }
+
+    private Optional<Objection> neighborsFailedTwice(FollowUp step, ReloadPlan plan) {
+        return step.repairs() && s.attempts().harmedNeighborsTwice(plan)
+                ? Optional.of(new Objection.NeighborsFailedTwice())
+                : Optional.empty();
     }
 
     private Optional<Objection> needsNewerBuild(FollowUp step) {

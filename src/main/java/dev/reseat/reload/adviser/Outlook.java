@@ -109,6 +109,10 @@ record Outlook(Situation s, List<TriedStep> tried) {
         if (s.outage().isPresent() || (s.troubled() && s.unread().isPresent())) {
             return true;
         }
+        // Another reading can't end such a failure, so `status` would recommend itself for ever.
+        if (s.watched().isEmpty() && tried.stream().anyMatch(TriedStep::endsAdvice)) {
+            return false;
+        }
         boolean trouble = !s.damage().none() || connectionsDown() || (leftSet() && s.troubled());
         return !refused() && (trouble || waits() || held() || withheld());
     }

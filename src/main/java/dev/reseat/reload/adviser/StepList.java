@@ -94,6 +94,7 @@ record StepList(Situation s, List<TriedStep> tried) {
                 .flatMap(t -> t.objections().stream())
                 .filter(Objection.HarmsNeighbors.class::isInstance)
                 .forEach(o -> byHand.addAll(o.cure()));
+        tried.stream().filter(TriedStep::endsAdvice).forEach(t -> byHand.addAll(t.before()));
         byHand.forEach(manual -> notes.add(manual.text()));
         List<Offer> offers =
                 offers().stream()

@@ -43,6 +43,10 @@ record TriedStep(
         return objections.isEmpty();
     }
 
+    boolean endsAdvice() {
+        return objections.contains(new Objection.NeighborsFailedTwice());
+    }
+
     boolean holds(Objection.Holds what) {
         return objections.stream().anyMatch(o -> o.holds().compareTo(what) >= 0);
     }
