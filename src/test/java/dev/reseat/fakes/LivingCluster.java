@@ -107,6 +107,7 @@ public final class LivingCluster extends PartialCluster {
     private boolean showsPrograms;
     private boolean electing;
     private boolean ownErrors;
+    private boolean unprobed;
     private final Set<String> crashedOn = new HashSet<>();
     private final Map<String, DatabaseConnection> connections = new TreeMap<>();
     private String pin = "";
@@ -289,6 +290,12 @@ public final class LivingCluster extends PartialCluster {
         restartProcesses();
     }
 
+    /// Ends the plugin's processes on all nodes. Each mount starts again from the file, if it can.
+    public synchronized void endProcesses() {
+        NODES.forEach(shared::endAll);
+        restartProcesses();
+    }
+
     public synchronized PluginBuild fileAt(String node) {
         return shared.at(node);
     }
@@ -395,6 +402,11 @@ public final class LivingCluster extends PartialCluster {
     public synchronized LivingCluster listingEachNode() {
         listsEachNode = true;
         return this;
+    }
+
+    /// Lets readings probe no mount, as those of a large cluster leave out most.
+    public synchronized void leaveUnprobed() {
+        unprobed = true;
     }
 
     /// Gives each snapshot and its list of nodes the time of the clock.
@@ -618,7 +630,7 @@ public final class LivingCluster extends PartialCluster {
                                 setTo(node.name(), mount));
                 if (!troubles.containsKey(node.name())
                         && (node.active() || traits.othersRunPlugins())) {
-                    rows.add(row);
+                    rows.add(unprobed ? row.withoutProbe() : row);
                 }
             }
         }

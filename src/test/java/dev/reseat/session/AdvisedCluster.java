@@ -154,6 +154,22 @@ public final class AdvisedCluster {
                                 ReloadChoice.Pinning.KEEP));
     }
 
+    /// Plans a reload of one mount.
+    ///
+    /// @param nodes none for the active node
+    ReloadPlan planFor(String mount, @Nullable PluginBuild to, String... nodes) {
+        return session()
+                .plan(
+                        new ReloadChoice(
+                                new ReloadTarget.OfMounts(List.of(new MountPath(mount))),
+                                ReloadScope.LOCAL,
+                                Pace.CAREFUL,
+                                Stream.of(nodes).map(Example::address).toList(),
+                                to == null ? null : to.version(),
+                                to != null,
+                                ReloadChoice.Pinning.KEEP));
+    }
+
     /// Sends a plan, whatever its checks say.
     ReloadRun send(ReloadPlan plan) throws Exception {
         MemoryJournal journal = new MemoryJournal();

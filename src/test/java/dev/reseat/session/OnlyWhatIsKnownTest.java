@@ -12,17 +12,13 @@ import dev.reseat.fakes.LivingCluster;
 import dev.reseat.fakes.LivingCluster.Program;
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Check;
-import dev.reseat.reload.Pace;
-import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
-import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.NextSteps.Offer;
 import dev.reseat.vault.plugins.MountPath;
-import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
@@ -30,26 +26,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /// The limits of advice that rests on the history: versions from outside a series, builds that migrate, and restarted standbys.
 class OnlyWhatIsKnownTest {
     private static final String[] ALL = {"bao-0", "bao-1", "bao-2"};
-
-    private static ReloadPlan plan(
-            AdvisedCluster site, String mount, @Nullable PluginBuild to, String... nodes) {
-        return site.session()
-                .plan(
-                        new ReloadChoice(
-                                new ReloadTarget.OfMounts(List.of(new MountPath(mount))),
-                                ReloadScope.LOCAL,
-                                Pace.CAREFUL,
-                                Stream.of(nodes).map(Example::address).toList(),
-                                to == null ? null : to.version(),
-                                to != null,
-                                ReloadChoice.Pinning.KEEP));
-    }
 
     /// Both mounts have run the new version, and are back on the old one.
     private static AdvisedCluster afterFirstIncident(Consumer<LivingCluster> cause)
@@ -57,15 +38,15 @@ class OnlyWhatIsKnownTest {
         AdvisedCluster site = new AdvisedCluster(Example.BAO_2_7, 2);
         site.send(site.plan(ReloadScope.LOCAL, NEW.version(), ALL));
         cause.accept(site.cluster);
-        site.send(plan(site, "docs-0/", null, ALL));
+        site.send(site.planFor("docs-0/", null, ALL));
         site.send(site.plan(ReloadScope.LOCAL, OLD.version(), ALL));
         return site;
     }
 
     private static NextSteps failsTwiceOn(AdvisedCluster site, String node) throws Exception {
         site.cluster.fail(OLD, "docs-1/", node);
-        site.send(plan(site, "docs-1/", null, node));
-        site.send(plan(site, "docs-1/", null, node));
+        site.send(site.planFor("docs-1/", null, node));
+        site.send(site.planFor("docs-1/", null, node));
         Session session = site.session();
         NextSteps steps =
                 session.advice(session.read(), List.of(new MountPath("docs-1/")))
@@ -91,6 +72,24 @@ class OnlyWhatIsKnownTest {
     void aVersionThatHasFailedForAnotherMountIsNotRecommended() throws Exception {
         AdvisedCluster site = afterFirstIncident(cluster -> cluster.fail(NEW, "docs-0/", ALL));
         assertEquals(Optional.empty(), failsTwiceOn(site, "bao-0").recommended());
+    }
+
+    @Test
+    void theUserIsAskedOnceToMakeSureOfThatVersion() throws Exception {
+        AdvisedCluster site = afterFirstIncident(_ -> {});
+        site.cluster.with(Program.MISSING, ALL);
+        site.send(site.planFor("docs-1/", NEW, ALL));
+        site.send(site.planFor("docs-1/", OLD, ALL));
+
+        Offer back = failsTwiceOn(site, "bao-2").of(Kind.GO_BACK).getFirst();
+
+        assertEquals(
+                List.of(
+                        "Make sure that this version works, because docs-1/ may still serve on the active node."),
+                back.before().stream()
+                        .map(ManualStep::text)
+                        .filter(text -> text.startsWith("Make sure"))
+                        .toList());
     }
 
     @Test
@@ -121,14 +120,14 @@ class OnlyWhatIsKnownTest {
         site.cluster.fail(NEW, "docs-1/", ALL);
         Stream.of("bao-1", "bao-2").forEach(site.cluster::bringBack);
         site.cluster.failNoMore();
-        site.send(plan(site, "docs-0/", null, ALL));
+        site.send(site.planFor("docs-0/", null, ALL));
 
         assertEquals(
                 List.of(Check.Code.DOWN_ON_STANDBYS),
-                AdvisedCluster.overrides(plan(site, "docs-1/", null, ALL)));
+                AdvisedCluster.overrides(site.planFor("docs-1/", null, ALL)));
         Stream.of(ALL).forEach(node -> site.cluster.fail(NEW, "docs-0/", node));
         Stream.of(ALL).forEach(site.cluster::bringBack);
-        assertTrue(plan(site, "docs-0/", null, ALL).says(Check.Code.STANDBYS_FIRST));
+        assertTrue(site.planFor("docs-0/", null, ALL).says(Check.Code.STANDBYS_FIRST));
     }
 
     @Test
@@ -201,14 +200,16 @@ class OnlyWhatIsKnownTest {
         site.cluster.unregister(OLD);
         Session before = site.session();
         assertTrue(
-                before.along(before.read(), plan(site, "docs-1/", NEW))
+                before.along(before.read(), site.planFor("docs-1/", NEW))
                         .orElseThrow()
                         .recommended());
 
         site.cluster.fail(NEW, "docs-0/", ALL);
-        site.send(plan(site, "docs-0/", NEW));
+        site.send(site.planFor("docs-0/", NEW));
         Session after = site.session();
         assertFalse(
-                after.along(after.read(), plan(site, "docs-1/", NEW)).orElseThrow().recommended());
+                after.along(after.read(), site.planFor("docs-1/", NEW))
+                        .orElseThrow()
+                        .recommended());
     }
 }

@@ -24,6 +24,7 @@ import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -39,10 +40,18 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/// Walks every state in which two versions share one file. The administrator does the manual steps honestly, and takes the recommended
+/// Walks every state in which versions share one file. The administrator does the manual steps honestly, and takes the recommended
 /// step, until `status` has none.
 class SharedFileWalkTest {
     private static final int STEPS = 10;
+
+    /// A version between the other two. Its row is left from an earlier upgrade.
+    private static final PluginBuild MIDDLE = Example.build("v1.5.0");
+
+    /// A build that nobody has registered.
+    private static final PluginBuild STRANGER = Example.build("v9.0.0");
+
+    private static final Pattern REMOVAL = Pattern.compile("remove (\\S+) from the catalog");
 
     /// Words that state what a file holds, or what follows from that, as a fact.
     private static final Pattern CLAIM =
@@ -76,7 +85,12 @@ class SharedFileWalkTest {
                         new File(NEW, OLD, OLD),
                         new File(OLD, OLD, NEW),
                         new File(OLD, NEW, NEW),
-                        new File(NEW, NEW, OLD));
+                        new File(NEW, NEW, OLD),
+                        new File(STRANGER, STRANGER, STRANGER));
+
+        boolean alike() {
+            return active.equals(first) && first.equals(second);
+        }
 
         @Override
         public String toString() {
@@ -94,6 +108,16 @@ class SharedFileWalkTest {
         MOVED
     }
 
+    /// Follows the run of the history.
+    private enum Sequel {
+        NONE,
+        /// The new build is copied to all nodes.
+        FILE_ARRIVES,
+        /// All nodes restart with the old build, and the administrator never brings the new one back.
+        IMAGE_RETURNS
+    }
+
+    /// @param bad true if the new build can't start for any mount
     /// @param runs empty if the nodes have restarted, and couldn't start the version that is set
     private record State(
             ServerTraits server,
@@ -102,7 +126,9 @@ class SharedFileWalkTest {
             List<PluginBuild> catalog,
             PluginBuild set,
             Optional<PluginBuild> runs,
-            History history) {
+            History history,
+            boolean bad,
+            Sequel sequel) {
         /// A connection runs what it is set to, and a node that restarts with the right file starts the mount.
         boolean reachable() {
             boolean starts = file.active.equals(set) && catalog.contains(set);
@@ -115,9 +141,36 @@ class SharedFileWalkTest {
                     && (history != History.RELOADED || catalog.contains(set));
         }
 
+        /// Leaves out the states that only repeat others.
+        boolean distinct() {
+            boolean upgrade = set.equals(OLD) && history == History.MOVED;
+            boolean fails = bad || !file.active.equals(NEW);
+            boolean follows =
+                    switch (sequel) {
+                        case NONE -> true;
+                        case FILE_ARRIVES -> upgrade && !file.active.equals(NEW);
+                        case IMAGE_RETURNS ->
+                                fails
+                                        && (upgrade
+                                                || (set.equals(NEW)
+                                                        && history == History.RELOADED));
+                    };
+            boolean plain = !bad && sequel == Sequel.NONE;
+            // Connections run only on the active node, and a single row has no doubt at any node.
+            boolean nodesMatter = plain && catalog.size() == 2 && users != Users.CONNECTION;
+            return follows
+                    && (nodesMatter || file.alike())
+                    && (catalog.size() > 1 || (plain && !file.active.equals(STRANGER)))
+                    && (!bad
+                            || (upgrade
+                                    && file.active.equals(NEW)
+                                    && runs.isEmpty()
+                                    && users != Users.CONNECTION));
+        }
+
         @Override
         public String toString() {
-            return "%s, %s, %s, catalog %s, set to %s, runs %s, history %s"
+            return "%s, %s, %s, catalog %s, set to %s, runs %s, history %s%s, then %s"
                     .formatted(
                             server.label(),
                             users,
@@ -125,7 +178,9 @@ class SharedFileWalkTest {
                             catalog.stream().map(PluginBuild::version).toList(),
                             set.version(),
                             runs.map(PluginBuild::version).orElse("none"),
-                            history);
+                            history,
+                            bad ? " to a bad build" : "",
+                            sequel);
         }
     }
 
@@ -145,19 +200,37 @@ class SharedFileWalkTest {
     }
 
     private static void walk(ServerTraits server, Users users, File file) throws Exception {
-        for (List<PluginBuild> catalog : List.of(List.of(OLD, NEW), List.of(OLD), List.of(NEW))) {
+        for (List<PluginBuild> catalog :
+                List.of(List.of(OLD, NEW), List.of(OLD), List.of(NEW), List.of(OLD, MIDDLE, NEW))) {
             for (PluginBuild set : List.of(OLD, NEW)) {
                 for (Optional<PluginBuild> runs :
                         List.of(
                                 Optional.of(OLD),
                                 Optional.of(NEW),
                                 Optional.<PluginBuild>empty())) {
-                    for (History history : History.values()) {
-                        State state = new State(server, users, file, catalog, set, runs, history);
-                        if (state.reachable()) {
-                            new Administrator(state).followAdvice();
-                            walked++;
-                        }
+                    walk(server, users, file, catalog, set, runs);
+                }
+            }
+        }
+    }
+
+    private static void walk(
+            ServerTraits server,
+            Users users,
+            File file,
+            List<PluginBuild> catalog,
+            PluginBuild set,
+            Optional<PluginBuild> runs)
+            throws Exception {
+        for (History history : History.values()) {
+            for (boolean bad : List.of(false, true)) {
+                for (Sequel sequel : Sequel.values()) {
+                    State state =
+                            new State(
+                                    server, users, file, catalog, set, runs, history, bad, sequel);
+                    if (state.reachable() && state.distinct()) {
+                        new Administrator(state).followAdvice();
+                        walked++;
                     }
                 }
             }
@@ -178,6 +251,9 @@ class SharedFileWalkTest {
             this.site = new AdvisedCluster(state.server(), state.users().mounts);
             this.cluster = site.cluster;
             cluster.handOver();
+            if (state.catalog().contains(MIDDLE)) {
+                cluster.register(MIDDLE);
+            }
             PluginBuild first = state.runs().orElse(state.set());
             cluster.putFile(first);
             set(first);
@@ -198,10 +274,19 @@ class SharedFileWalkTest {
             if (state.runs().isEmpty()) {
                 SeededDay.NODES.forEach(cluster::bringBack);
             }
+            if (state.bad()) {
+                mounts().forEach(m -> cluster.fail(NEW, m.value(), "bao-0", "bao-1", "bao-2"));
+            }
             if (state.history() == History.RELOADED) {
                 send(reload(mounts().subList(0, 1), null));
             } else if (state.history() == History.MOVED) {
                 send(move(other(state.set()).version()));
+            }
+            if (state.sequel() == Sequel.FILE_ARRIVES) {
+                cluster.putFile(NEW);
+            } else if (state.sequel() == Sequel.IMAGE_RETURNS) {
+                cluster.putFile(OLD);
+                SeededDay.NODES.forEach(cluster::bringBack);
             }
         }
 
@@ -263,11 +348,15 @@ class SharedFileWalkTest {
             require(!CLAIM.matcher(text).find(), "a guess is stated: " + text);
             Matcher evidence = EVIDENCE.matcher(text);
             if (evidence.find()) {
-                String had =
+                String node = evidence.group(3) + " ";
+                require(
                         evidence.group(2) == null
-                                ? other(Example.build(evidence.group(1))).version()
-                                : evidence.group(2);
-                require(held.contains(evidence.group(3) + " " + had), "this is false: " + text);
+                                ? held.stream()
+                                        .anyMatch(had ->
+                                                had.startsWith(node)
+                                                        && !had.endsWith(evidence.group(1)))
+                                : held.contains(node + evidence.group(2)),
+                        "this is false: " + text);
             }
         }
 
@@ -299,12 +388,18 @@ class SharedFileWalkTest {
                             .findFirst()
                             .orElse(null);
             if (steps == null) {
-                return false;
+                return followNote(now);
             }
             steps.notes().forEach(this::checkTruth);
-            Offer offer = steps.recommended().orElse(null);
-            story.add("step: " + (offer == null ? "check" : offer.kind() + " " + version(offer)));
-            for (ManualStep manual : steps.first()) {
+            steps.recommended().ifPresent(this::checkDowngrade);
+            Offer instead = insteadOfTheNewBuild(steps).orElse(null);
+            Offer offer = instead == null ? steps.recommended().orElse(null) : instead;
+            story.add(
+                    "step: "
+                            + (offer == null ? "check" : offer.kind() + " " + version(offer))
+                            + (instead == null ? "" : ", which is only offered"));
+            Set<String> workedBefore = cluster.working();
+            for (ManualStep manual : instead == null ? steps.first() : instead.before()) {
                 checkTruth(manual.text());
                 story.add("by hand: " + manual.text());
                 if (!byHand(manual, offer)) {
@@ -313,6 +408,12 @@ class SharedFileWalkTest {
             }
             if (offer != null) {
                 ReloadPlan plan = site.plan(offer);
+                // A restored file can bring a mount back by itself. The refusal names other steps.
+                if (plan.says(Check.Code.FILE_REPLACED)
+                        && !workedBefore.containsAll(cluster.working())) {
+                    story.add("refused, because a mount works again");
+                    return true;
+                }
                 require(
                         plan.sendable() && !plan.fails(),
                         "its plan stops: "
@@ -320,14 +421,7 @@ class SharedFileWalkTest {
                                         .filter(c -> c.fails() || c.level() == Check.Level.STOP)
                                         .toList());
                 Set<String> working = cluster.working();
-                boolean shared =
-                        now.snapshot()
-                                        .catalog()
-                                        .known()
-                                        .orElseThrow()
-                                        .versions(PluginType.SECRET, "docs")
-                                        .size()
-                                > 1;
+                boolean shared = rows().size() > 1;
                 send(plan);
                 working.removeAll(cluster.working());
                 // With one version in the catalog, nothing tells that the file is another one.
@@ -340,6 +434,70 @@ class SharedFileWalkTest {
             return true;
         }
 
+        /// A restart makes a note of a connection's failure. That names the reload which tells how it is.
+        private boolean followNote(Assessment now) throws Exception {
+            boolean noted = now.failures().old().stream().anyMatch(FailedReload::ofConnection);
+            if (noted) {
+                story.add("step: the reload of a note");
+                send(reload(mounts(), null));
+            }
+            return noted;
+        }
+
+        /// Only the way back of a move may lead down to a build that no start can have shown.
+        private void checkDowngrade(Offer offer) {
+            String to = version(offer);
+            boolean own =
+                    offer.kind() != NextStep.Kind.MOVE
+                            && !(offer.step() instanceof NextStep step
+                                    && step.kind() == NextStep.Kind.GO_BACK
+                                    && step.earlier().isEmpty());
+            if (!own && to != null && isRegistered(NEW) && setTo().contains(NEW.version())) {
+                require(
+                        to.equals(NEW.version()) || held.contains("bao-0 " + to),
+                        "it moves down to " + to + ", which the file hasn't held");
+            }
+        }
+
+        /// An administrator who has given the new build up takes an offered move, and any way back if no step is recommended.
+        private Optional<Offer> insteadOfTheNewBuild(NextSteps steps) {
+            if (!state.bad() && state.sequel() != Sequel.IMAGE_RETURNS) {
+                return Optional.empty();
+            }
+            Optional<Offer> recommended = steps.recommended();
+            if (recommended.filter(o -> OLD.version().equals(version(o))).isPresent()) {
+                return Optional.empty();
+            }
+            return steps.offers().stream()
+                    .filter(o ->
+                            Stream.of(OLD, MIDDLE)
+                                    .anyMatch(build -> build.version().equals(version(o))))
+                    .filter(o -> o.kind() == NextStep.Kind.MOVE || recommended.isEmpty())
+                    .findFirst();
+        }
+
+        private boolean isRegistered(PluginBuild build) {
+            return rows().stream().anyMatch(row -> row.build().equals(build));
+        }
+
+        private List<Plugin> rows() {
+            return cluster.snapshot()
+                    .catalog()
+                    .known()
+                    .orElseThrow()
+                    .versions(PluginType.SECRET, "docs");
+        }
+
+        /// Lists the version of each mount, or that of the connection.
+        private List<String> setTo() {
+            ClusterSnapshot now = cluster.snapshot();
+            if (state.users() == Users.CONNECTION) {
+                return List.of(
+                        now.databases().known().orElseThrow().connections().getFirst().version());
+            }
+            return now.mounts().stream().map(Mount::configuredVersion).toList();
+        }
+
         private static @Nullable String version(Offer offer) {
             return switch (offer.step()) {
                 case NextStep step -> step.version();
@@ -348,23 +506,38 @@ class SharedFileWalkTest {
         }
 
         /// Returns false if the manual step has led away from the offer.
-        private boolean byHand(ManualStep manual, @Nullable Offer offer) {
+        private boolean byHand(ManualStep manual, @Nullable Offer offer) throws Exception {
             PluginBuild compared =
-                    Stream.of(OLD, NEW)
+                    Stream.of(OLD, MIDDLE, NEW)
                             .filter(build -> manual.command().contains(build.sha256()))
                             .findFirst()
                             .orElse(null);
+            Matcher removal = REMOVAL.matcher(manual.text());
             if (compared != null && offer != null && offer.kind() == NextStep.Kind.MOVE) {
-                return SeededDay.NODES.stream().map(cluster::fileAt).allMatch(compared::equals)
-                        || stayWith(other(compared));
+                if (SeededDay.NODES.stream().map(cluster::fileAt).allMatch(compared::equals)) {
+                    return true;
+                }
+                String present =
+                        setTo().stream()
+                                .filter(version -> !version.equals(compared.version()))
+                                .findFirst()
+                                .orElse(other(compared).version());
+                if (removal.find()) {
+                    return stayWith(Example.build(present), compared);
+                }
+                send(move(cluster.fileAt("bao-0").version()));
+                return false;
             }
-            if (compared != null && manual.text().contains("remove " + other(compared).version())) {
-                return stayWith(compared);
+            if (compared != null && removal.find()) {
+                return stayWith(compared, Example.build(removal.group(1)));
             }
             if (compared != null) {
-                cluster.putFile(compared);
+                put(compared);
             } else if (manual.kind() == ManualStep.Kind.RESTART_SERVER) {
                 restart(SeededDay.NODES.stream().filter(manual.text()::contains).toList());
+            } else if (manual.text().contains("Move it along") && setTo().size() > 1) {
+                send(move(setTo().getFirst()));
+                return false;
             } else if (manual.text().matches(".*(isn’t in the catalog|catalog lacks).*")) {
                 return mendCatalog();
             } else if (manual.kind() == ManualStep.Kind.REMOVE_CAUSE) {
@@ -385,12 +558,7 @@ class SharedFileWalkTest {
 
         /// Registers the missing version again. If some mounts have left it, the others follow them instead.
         private boolean mendCatalog() {
-            List<Plugin> rows =
-                    cluster.snapshot()
-                            .catalog()
-                            .known()
-                            .orElseThrow()
-                            .versions(PluginType.SECRET, "docs");
+            List<Plugin> rows = rows();
             if (rows.size() == 1 && cluster.versions().size() > 1) {
                 set(rows.getFirst().build());
             } else {
@@ -399,40 +567,41 @@ class SharedFileWalkTest {
             return false;
         }
 
-        private boolean stayWith(PluginBuild build) {
-            cluster.putFile(build);
-            cluster.unregister(other(build));
+        /// Takes the other end of that advice if the build is given up.
+        private boolean stayWith(PluginBuild build, PluginBuild removed) throws Exception {
+            if (put(build)) {
+                cluster.unregister(removed);
+            } else {
+                send(move(OLD.version()));
+            }
             return false;
+        }
+
+        private boolean put(PluginBuild build) {
+            boolean available = state.sequel() != Sequel.IMAGE_RETURNS || build.equals(OLD);
+            if (available) {
+                cluster.putFile(build);
+            }
+            return available;
         }
 
         /// Finds the cause in the server's log: the version that should start lacks its entry or its file.
         private void mend(@Nullable Offer offer) {
-            ClusterSnapshot now = cluster.snapshot();
-            String setTo =
-                    state.users() == Users.CONNECTION
-                            ? now.databases()
-                                    .known()
-                                    .orElseThrow()
-                                    .connections()
-                                    .getFirst()
-                                    .version()
-                            : now.mounts().getFirst().configuredVersion();
             PluginBuild build =
                     Example.build(
                             Objects.requireNonNullElse(
-                                    offer == null ? null : version(offer), setTo));
-            cluster.putFile(build);
+                                    offer == null ? null : version(offer), setTo().getFirst()));
+            put(build);
             cluster.register(build);
         }
     }
 
     @Test
     void everyStateEndsHealthyWithoutHarmOrAFalseWord() {
-
         assertEquals(
                 "",
                 BROKEN.stream().limit(3).collect(Collectors.joining("\n")),
                 BROKEN.size() + " times");
-        assertEquals(2502, walked);
+        assertEquals(2286, walked);
     }
 }

@@ -153,8 +153,14 @@ public final class WayBack {
 
         Map<Start, PluginBuild> replaced = new HashMap<>();
         Map<String, To> pins = new HashMap<>();
+        Map<MountPath, PluginBuild> setTo = new HashMap<>();
+        FailedReplacement.of(series, now)
+                .forEach(move -> move.mounts().forEach(m -> setTo.put(m, move.left().build())));
         for (PlannedMount planned : moved(series)) {
             PluginBuild before = planned.before();
+            if (FailedReplacement.ranNothing(planned)) {
+                before = setTo.getOrDefault(planned.path(), before);
+            }
             Optional<String> to = newVersion(plan, planned);
             if (before != null && to.isPresent()) {
                 replaced.put(new Start(planned.plugin(), to.get()), before);

@@ -72,7 +72,8 @@ sealed interface Objection {
     /// The earlier version may fail too.
     ///
     /// @param note empty after a good run
-    record Relapse(Optional<String> note) implements Objection {
+    /// @param asked true if another manual step already asks to make sure of that version
+    record Relapse(Optional<String> note, boolean asked) implements Objection {
         @Override
         public Holds holds() {
             return Holds.NOTHING;
@@ -80,7 +81,7 @@ sealed interface Objection {
 
         @Override
         public List<ManualStep> cure() {
-            return removeCause("Make sure that the earlier version works.");
+            return asked ? List.of() : removeCause("Make sure that the earlier version works.");
         }
     }
 
@@ -224,6 +225,21 @@ sealed interface Objection {
             return removeCause(
                     "Make sure that this version works, because %s may still serve on the active node."
                             .formatted(Plurals.some(mounts)));
+        }
+    }
+
+    /// It moves down to a version that the file may not hold either.
+    record OnlyWrongSum(GuessedDowngrade guess) implements Objection {
+        @Override
+        public Holds holds() {
+            return Holds.NOTHING;
+        }
+
+        @Override
+        public Optional<String> note() {
+            return Optional.of(
+                    "%s has failed on its sha256. That doesn’t show which build its file holds."
+                            .formatted(guess.set().fullName()));
         }
     }
 

@@ -7,6 +7,7 @@ import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget.Connections.Config;
 import dev.reseat.reload.advice.ExposedNeighbors;
+import dev.reseat.reload.advice.FailedReplacement;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.NextStep.Kind;
@@ -93,11 +94,13 @@ final class Objections {
         if (stop.isPresent()) {
             return List.of(stop.get());
         }
+        Optional<Objection> outside = outsideSeries(step, plan);
         List<Objection> found =
                 Stream.of(
                                 nodesComeFirst(step),
                                 fileReplaced(plan),
-                                outsideSeries(step, plan),
+                                outside,
+                                GuessedDowngrade.of(s, step, plan).map(Objection.OnlyWrongSum::new),
                                 leavesStandbysDown(plan),
                                 harmsNeighbors(plan),
                                 endangersDoubted(step, plan),
@@ -113,7 +116,7 @@ final class Objections {
                                 staysActive(step),
                                 refusedTwice(step),
                                 overwritesSetting(plan),
-                                relapse(step, plan))
+                                relapse(step, plan, outside.isPresent()))
                         .<Objection>flatMap(Optional::stream)
                         .toList();
         // These hold all steps, and a restart starts the build too. So they wait for all others.
@@ -133,7 +136,7 @@ final class Objections {
         if (step.kind() == Kind.GO_BACK) {
             List<String> all = new ArrayList<>(reasons);
             DownBefore.of(s, plan)
-                    .filter(DownBefore::everywhere)
+                    .filter(down -> down.everywhere() && s.undoneBy(step).isEmpty())
                     .ifPresent(down -> all.add(down.sentence()));
             if (!plan.sendable() || !all.isEmpty()) {
                 String lead =
@@ -476,15 +479,40 @@ final class Objections {
     }
 
     /// Objects to a way back whose version has failed before. Once the user has gone back, its other mounts still run that version.
-    private Optional<Objection> relapse(FollowUp step, ReloadPlan back) {
+    ///
+    /// @param asked as in [Objection.Relapse]
+    private Optional<Objection> relapse(FollowUp step, ReloadPlan back, boolean asked) {
         if (step.kind() != Kind.GO_BACK || !s.hasSeries() || s.wentBack()) {
             return Optional.empty();
+        }
+        FailedReplacement move = s.undoneBy(step).orElse(null);
+        if (move != null) {
+            return move.hopeless() && allDown(back) ? Optional.empty() : needsOldFile(move);
         }
         return DownBefore.of(s, back)
                 .map(DownBefore::sentence)
                 .or(() -> nothingWorks(back) ? Optional.empty() : failedEarlier(back))
                 .map(why ->
-                        new Objection.Relapse(s.troubled() ? Optional.of(why) : Optional.empty()));
+                        new Objection.Relapse(
+                                s.troubled() ? Optional.of(why) : Optional.empty(), asked));
+    }
+
+    /// Only a reading since the last run counts, because that run may have brought a mount back.
+    private boolean allDown(ReloadPlan plan) {
+        Set<MountPath> down =
+                s.mounts().stream()
+                        .filter(Assessed::downEverywhere)
+                        .map(a -> a.mount().path())
+                        .collect(Collectors.toSet());
+        return plan.mounts().stream().allMatch(m -> down.contains(m.path()));
+    }
+
+    private Optional<Objection> needsOldFile(FailedReplacement move) {
+        String why =
+                "%s was down before this move, so going back helps only with its old file."
+                        .formatted(move.left().fullName());
+        return Optional.of(
+                new Objection.Relapse(s.troubled() ? Optional.of(why) : Optional.empty(), true));
     }
 
     private Optional<String> failedEarlier(ReloadPlan back) {

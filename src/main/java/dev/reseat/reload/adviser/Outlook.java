@@ -19,16 +19,22 @@ import java.util.Optional;
 record Outlook(Situation s, List<TriedStep> tried) {
 
     /// Returns true if nothing speaks against a step, and nothing has to come before all steps. A step-down or a restart would start
-    /// the version that a move replaces, so they wait for that.
+    /// the version that a move replaces, or a failed image has brought, so they wait for that.
     boolean allows(FollowUp step) {
         return !refused()
-                && (!waits() || step.kind() == Kind.MOVE)
+                && (!waits() || step.kind() == Kind.MOVE || s.undoneBy(step).isPresent())
                 && tried.stream().anyMatch(t -> t.step().equals(step) && t.unopposed());
     }
 
     /// Returns true if the version works nowhere, or if its repair has failed too.
     boolean hopeless() {
-        return !onlyTainted() && ((s.versionWorksNowhere() && !onlyUnsaved()) || failedTwice());
+        return !onlyTainted()
+                && ((s.versionWorksNowhere() && !onlyUnsaved()) || failedTwice() || needsOldFile());
+    }
+
+    /// Until the new build is hopeless, that way back has an objection.
+    private boolean needsOldFile() {
+        return tried.stream().anyMatch(t -> t.unopposed() && s.undoneBy(t.step()).isPresent());
     }
 
     private boolean failedTwice() {

@@ -4,6 +4,7 @@ import dev.reseat.reload.Check;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.UnseenCure;
+import dev.reseat.reload.advice.FailedReplacement;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextConnectionMove;
 import dev.reseat.reload.advice.NextStep;
@@ -12,6 +13,7 @@ import dev.reseat.reload.plan.DownOnStandbys;
 import dev.reseat.reload.plan.FileChecks;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.NodeRole;
@@ -130,17 +132,34 @@ record Preparations(Situation s, StepPlanner planner) {
     }
 
     /// Reseat can't see which build a file holds, so the user compares it first. A move that only the file calls for has another end.
-    private static List<ManualStep> comparisons(FollowUp step, ReloadPlan plan) {
+    /// For a guess, that end is the repair.
+    private List<ManualStep> comparisons(FollowUp step, ReloadPlan plan) {
         List<ManualStep> steps = ManualStep.comparisons(plan);
+        Plugin old = s.undoneBy(step).map(FailedReplacement::left).orElse(null);
+        if (old != null) {
+            return reworded(
+                    steps,
+                    "Restore the file or the image of %s on all nodes. Then compare the file’s sha256 on each with %s…, and go back only if all agree."
+                            .formatted(old.fullName(), old.build().shortSha()));
+        }
         if (step.kind() != Kind.MOVE) {
             return steps;
         }
         String text =
-                "Compare the file’s sha256 on each node with that of %1$s, and move only if all agree. To keep the present version instead, make sure that each node has its file, and remove %1$s from the catalog."
-                        .formatted(
-                                step instanceof NextConnectionMove move
-                                        ? move.target().version()
-                                        : plan.choice().version());
+                "Compare the file’s sha256 on each node with that of %1$s, and move only if all agree.";
+        if (GuessedDowngrade.of(s, step, plan).isEmpty()) {
+            text +=
+                    " To keep the present version instead, make sure that each node has its file, and remove %1$s from the catalog.";
+        }
+        return reworded(
+                steps,
+                text.formatted(
+                        step instanceof NextConnectionMove move
+                                ? move.target().version()
+                                : plan.choice().version()));
+    }
+
+    private static List<ManualStep> reworded(List<ManualStep> steps, String text) {
         return steps.stream()
                 .map(manual -> new ManualStep(manual.kind(), text, manual.command()))
                 .toList();

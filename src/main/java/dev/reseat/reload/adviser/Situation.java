@@ -5,6 +5,7 @@ import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.advice.FailedReplacement;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.RunSeries;
@@ -54,6 +55,7 @@ final class Situation {
     private final Damage damage;
     private final ConnectionResults connections;
     private final List<PlannedMount> moved;
+    private final List<FailedReplacement> replacements;
     private final FailedAttempts attempts;
     private final Optional<Outage> outage;
 
@@ -76,6 +78,7 @@ final class Situation {
                         .map(ConnectionResults::of)
                         .orElse(new ConnectionResults(List.of(), List.of()));
         this.moved = series.map(WayBack::moved).orElse(List.of());
+        this.replacements = series.map(s -> FailedReplacement.of(s, now)).orElse(List.of());
         this.attempts =
                 new FailedAttempts(
                         series.map(s ->
@@ -228,6 +231,17 @@ final class Situation {
         return moved;
     }
 
+    /// Finds the move that a step undoes, if that needs the file which a failed build has replaced.
+    Optional<FailedReplacement> undoneBy(FollowUp step) {
+        if (!(step instanceof NextStep back) || back.kind() != NextStep.Kind.GO_BACK) {
+            return Optional.empty();
+        }
+        return replacements.stream()
+                .filter(move -> move.left().build().version().equals(back.version()))
+                .filter(move -> back.mounts().stream().anyMatch(move.mounts()::contains))
+                .findFirst();
+    }
+
     FailedAttempts attempts() {
         return attempts;
     }
@@ -366,18 +380,22 @@ final class Situation {
         Map<MountPath, NextStart> next = new HashMap<>();
         step.mounts().forEach(path -> now.mount(path).ifPresent(a -> next.put(path, a.next())));
         Set<NextStart> builds = new HashSet<>(next.values());
-        Set<NextStart> losing =
-                builds.stream()
-                        .filter(build ->
-                                now.files()
-                                        .doubtAtActive(build)
-                                        .filter(doubt ->
-                                                builds.contains(
-                                                        new NextStart.Row(doubt.other(), false)))
-                                        .isPresent())
-                        .collect(Collectors.toCollection(HashSet::new));
+        Set<NextStart> losing = new HashSet<>();
+        for (NextStart build : builds) {
+            if (build instanceof NextStart.Row(Plugin row, _)
+                    && now.files().rivals(row).stream()
+                            .filter(rival -> builds.contains(new NextStart.Row(rival, false)))
+                            .anyMatch(rival -> isLikelier(rival, row))) {
+                losing.add(build);
+            }
+        }
         return step.of(
                 step.mounts().stream().filter(path -> !losing.contains(next.get(path))).toList());
+    }
+
+    /// A wrong sum speaks for no other build, so it decides nothing here.
+    private boolean isLikelier(Plugin one, Plugin other) {
+        return now.files().hasRun(one) || (!now.files().hasRun(other) && one.isHigherThan(other));
     }
 
     /// Returns the mounts that some steps name.

@@ -96,6 +96,7 @@ final class StateRules {
                 .forEach((next, mounts) ->
                         now.files()
                                 .doubtAtActive(next)
+                                .or(() -> wrongSumAtStandby(next, mounts, s))
                                 .map(SharedFiles.Doubt::other)
                                 // A mount that is only due shows what its user wants, unless others
                                 // are set otherwise.
@@ -119,6 +120,10 @@ final class StateRules {
                             .toList();
             List<MountPath> paths = mounts.stream().map(a -> a.mount().path()).toList();
             List<FollowUp> ofSeries = new ArrayList<>(MoveRules.back(s));
+            // A way back that waits for a second failure replaces only a guess.
+            if (now.files().hasRun(target) || mounts.stream().noneMatch(a -> isAbove(a, target))) {
+                ofSeries.removeIf(step -> s.undoneBy(step).isPresent());
+            }
             // The rest of a move isn't recommended while mounts are down.
             if (mounts.stream().noneMatch(Assessed::down)) {
                 ofSeries.addAll(MoveRules.halfDone(s));
@@ -130,6 +135,23 @@ final class StateRules {
             }
         }
         return steps;
+    }
+
+    /// The repair of mounts that are down everywhere stops at its first standby, so the active node shows no wrong sum. Without a
+    /// move, [#otherVersion] offers what they have run.
+    private static Optional<SharedFiles.Doubt> wrongSumAtStandby(
+            NextStart next, List<Assessed> mounts, Situation s) {
+        if (s.moved().isEmpty() || !mounts.stream().allMatch(Assessed::downEverywhere)) {
+            return Optional.empty();
+        }
+        return s.now()
+                .files()
+                .doubt(next)
+                .filter(doubt -> doubt.failed() != null && doubt.row().isHigherThan(doubt.other()));
+    }
+
+    private static boolean isAbove(Assessed mount, Plugin row) {
+        return mount.next() instanceof NextStart.Row(Plugin next, _) && next.isHigherThan(row);
     }
 
     /// Mounts that need the same nodes share one reload.

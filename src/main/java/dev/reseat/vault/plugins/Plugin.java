@@ -26,4 +26,8 @@ public record Plugin(
     public String fullName() {
         return name + " " + build.label();
     }
+
+    public boolean isHigherThan(Plugin other) {
+        return Versions.LOWEST_FIRST.compare(build.version(), other.build.version()) > 0;
+    }
 }

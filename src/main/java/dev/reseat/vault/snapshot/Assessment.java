@@ -163,6 +163,10 @@ public final class Assessment {
             return state instanceof MountState.Down;
         }
 
+        public boolean downEverywhere() {
+            return state instanceof MountState.Down down && down.everywhere();
+        }
+
         /// Returns true if it is down in a way that no reload cures.
         public boolean tainted() {
             return state instanceof MountState.Down d && d.tainted();
