@@ -354,7 +354,6 @@ class ReplacedFileTest {
                         Set.of(rivalThen),
                         new MountLocation(Namespace.ROOT, new MountPath(mount)),
                         "",
-                        true,
                         new FailedReload.At("bao-0", Example.address("bao-0"), false),
                         FileStart.Outcome.WORKED,
                         Example.START,

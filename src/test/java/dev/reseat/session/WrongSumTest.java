@@ -99,7 +99,7 @@ class WrongSumTest {
     }
 
     @Test
-    void theEngineOfFailedConnectionsIsReloadedWithoutAnOverride() throws Exception {
+    void theEngineOfFailedConnectionsIsReloadedAndTheirMoveOnlyOffered() throws Exception {
         AdvisedCluster site = withFailedConnections("a", "b", "c", "d", "e");
 
         assertEquals(Kind.RETRY, site.recommended().kind());

@@ -10,7 +10,6 @@ import dev.reseat.reload.RiskKind;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.Catalog;
-import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
@@ -92,15 +91,8 @@ public final class FileChecks {
                             PlannedNode.activeOf(plan.nodes()),
                             c.wayBack(catalog).map(Plugin::build).orElse(null),
                             c.before(),
-                            works(c)));
+                            !c.failed()));
         }
-    }
-
-    /// A run tests only some of the connections that its reload has closed. The others need the same file.
-    private boolean works(PlannedConnection c) {
-        MountLocation engine = new MountLocation(plan.origin().namespace(), c.config().engine());
-        return !c.failed()
-                && c.wayBack(catalog).filter(row -> files.leftClosed(engine, row)).isEmpty();
     }
 
     private void add(PluginType type, String plugin, Optional<PluginBuild> build, Start start) {

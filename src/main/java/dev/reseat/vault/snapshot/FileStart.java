@@ -12,7 +12,6 @@ import java.util.Set;
 ///
 /// @param others the other builds that the catalog is known to have had by then; without a sha256 if only the version is known
 /// @param connection the name of the database connection that was started, below this mount; empty if the mount itself was
-/// @param reloaded true if that mount was reloaded, which closes all its connections; false if one connection was moved
 /// @param probed the mount's rows that the reading had left without a probe, each with one of its own
 public record FileStart(
         PluginType type,
@@ -21,7 +20,6 @@ public record FileStart(
         Set<PluginBuild> others,
         MountLocation mount,
         String connection,
-        boolean reloaded,
         FailedReload.At node,
         Outcome outcome,
         Instant at,
@@ -40,7 +38,7 @@ public record FileStart(
 
     public FileStart withProbed(List<ExternalMounts.Row> rows) {
         return new FileStart(
-                type, plugin, build, others, mount, connection, reloaded, node, outcome, at, rows);
+                type, plugin, build, others, mount, connection, node, outcome, at, rows);
     }
 
     /// Returns true if the file had this build, and false if it had any other.

@@ -159,15 +159,6 @@ public final class SharedFiles {
                 .isPresent();
     }
 
-    /// Returns true if the reload of an engine has closed its connections, and a row has failed on its sum for them.
-    public boolean leftClosed(MountLocation engine, Plugin row) {
-        FailedReload.At active = hosts(row).getFirst();
-        return evidence(row, active.name(), active.asked())
-                .filter(start -> !start.ran() && isOf(start, row))
-                .filter(start -> start.reloaded() && start.mount().equals(engine))
-                .isPresent();
-    }
-
     private boolean isOf(FileStart start, Plugin row) {
         return sameProgram(row, row(start).orElseThrow());
     }
