@@ -117,6 +117,72 @@ class BadImageTest {
         assertEquals(1, site.advice().of(Kind.GO_BACK).size());
     }
 
+    private static AdvisedCluster afterTwoFailures() throws Exception {
+        AdvisedCluster site = afterBadImage(Example.BAO_2_7);
+        takeRecommended(site);
+        takeRecommended(site);
+        assertTrue(recommendsWayBack(site));
+        return site;
+    }
+
+    @Test
+    void itIsNotRecommendedWhileANodeIsOutOfReach() throws Exception {
+        AdvisedCluster site = afterTwoFailures();
+        site.cluster.hide("bao-2");
+
+        assertFalse(recommendsWayBack(site));
+    }
+
+    @Test
+    void aMendedImageKeepsItsMove() throws Exception {
+        AdvisedCluster site = afterTwoFailures();
+        PluginBuild mended = Example.build("v3.0.0");
+        rollOut(site, mended);
+        site.cluster.register(mended);
+
+        assertEquals(mended.version(), takeRecommended(site).plan().choice().version());
+        assertEquals(List.of(), site.cluster.broken());
+    }
+
+    @Test
+    void itIsNotRecommendedIfTheImageBeforeWasBadToo() throws Exception {
+        AdvisedCluster site = afterTwoFailures();
+        PluginBuild next = Example.build("v3.0.0");
+        MOUNTS.forEach(mount -> site.cluster.fail(next, mount, ALL));
+        rollOut(site, next);
+        site.cluster.register(next);
+        takeRecommended(site);
+        takeRecommended(site);
+
+        assertFalse(recommendsWayBack(site));
+    }
+
+    @Test
+    void itIsNotRecommendedWhileAnotherMountWorksWithTheNewBuild() throws Exception {
+        AdvisedCluster site = new AdvisedCluster(Example.BAO_2_7, 2);
+        site.cluster.fail(NEW, "docs-0/", ALL);
+        site.cluster.tune("docs-1/", NEW.version());
+        rollOut(site, NEW);
+        site.send(site.planFor("docs-0/", NEW, ALL));
+        site.send(site.planFor("docs-0/", null, ALL));
+
+        assertFalse(recommendsWayBack(site));
+        assertTrue(
+                site.advice().notes().stream()
+                        .anyMatch(n -> n.endsWith("docs-1/ could then go down.")));
+    }
+
+    @Test
+    void theWayBackOutlivesTheRowOfTheBadBuild() throws Exception {
+        AdvisedCluster site = afterTwoFailures();
+        rollOut(site, OLD);
+        site.cluster.unregister(NEW);
+
+        assertTrue(site.recommended().before().getFirst().command().contains(OLD.sha256()));
+        takeRecommended(site);
+        assertEquals(List.of(), site.cluster.broken());
+    }
+
     @Test
     void oneWrongSumIsEnoughOnceTheNewBuildHasRun() throws Exception {
         AdvisedCluster site = afterImage(Example.VAULT_1_20);

@@ -111,6 +111,20 @@ class WrongSumTest {
     }
 
     @Test
+    void aStartFromBeforeTheUpgradeOfAConnectionSpeaksForNoDowngrade() throws Exception {
+        AdvisedCluster site = new AdvisedCluster(Example.VAULT_1_20, 0);
+        site.cluster.putFile(OLD);
+        site.cluster.addConnection("main", OLD);
+        site.send(site.plan(ReloadScope.LOCAL, null));
+        site.cluster.putFile(NEW);
+        site.cluster.addConnection("main", NEW);
+        site.cluster.putFile(UNREGISTERED);
+        site.send(site.plan(ReloadScope.LOCAL, null));
+
+        assertEquals(Kind.RETRY, site.recommended().kind());
+    }
+
+    @Test
     void theWrongSumOfAConnectionEndsWithItsFailure() throws Exception {
         AdvisedCluster site = withFailedConnections("main");
         site.cluster.putFile(NEW);

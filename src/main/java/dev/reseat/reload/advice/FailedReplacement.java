@@ -8,9 +8,11 @@ import dev.reseat.reload.verdict.StartResults;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.FileStart;
 import java.util.ArrayList;
@@ -26,8 +28,10 @@ import java.util.stream.Collectors;
 /// Their version can start again once its file is restored. Pure.
 ///
 /// @param left the row that the mounts were set to
+/// @param failed the new build, which may have left the catalog since
 /// @param hopeless true if the new build has failed twice, or on its sum after it had run
-public record FailedReplacement(Plugin left, Set<MountPath> mounts, boolean hopeless) {
+public record FailedReplacement(
+        Plugin left, Plugin failed, Set<MountPath> mounts, boolean hopeless) {
     private record Change(Plugin from, Plugin to) {}
 
     public FailedReplacement {
@@ -47,11 +51,13 @@ public record FailedReplacement(Plugin left, Set<MountPath> mounts, boolean hope
         }
         List<FailedReplacement> found = new ArrayList<>();
         moves.forEach((change, mounts) -> {
-            long failures = series.runs().stream().filter(run -> failed(run, change.to())).count();
+            long failures =
+                    series.runs().stream().filter(run -> failedIn(run, change.to())).count();
             if (failures > 0 && wereDown(mounts, change.from(), series)) {
                 found.add(
                         new FailedReplacement(
                                 change.from(),
+                                change.to(),
                                 mounts.stream().map(PlannedMount::path).collect(Collectors.toSet()),
                                 failures > 1 || lostItsFile(series, change.to())));
             }
@@ -59,17 +65,25 @@ public record FailedReplacement(Plugin left, Set<MountPath> mounts, boolean hope
         return found;
     }
 
+    /// The plan still tells that the file was shared if the user has removed the new version since.
     private static Optional<Change> change(PlannedMount mount, Catalog catalog, Assessment now) {
-        return mount.expected()
-                .flatMap(build -> catalog.row(mount.path().type(), mount.plugin(), build.version()))
-                .flatMap(to ->
-                        now.files()
-                                .rival(to, ReloadPlan.startsBefore(mount))
-                                .map(from -> new Change(from, to)));
+        PluginType type = mount.path().type();
+        PluginBuild build = mount.expected().orElse(null);
+        Plugin from =
+                catalog.row(type, mount.plugin(), ReloadPlan.startsBefore(mount)).orElse(null);
+        if (build == null || from == null || ReloadPlan.startsBefore(mount).equals(Mount.LATEST)) {
+            return Optional.empty();
+        }
+        Optional<Plugin> to = now.files().rival(from, build.version());
+        if (catalog.row(type, mount.plugin(), build.version()).isEmpty()
+                && from.build().equals(mount.rival())) {
+            to = Optional.of(new Plugin(type, mount.plugin(), build, false, ""));
+        }
+        return to.map(row -> new Change(from, row));
     }
 
     /// A standby that can't migrate says nothing against a build. A mount that can't save has no failure in the results.
-    private static boolean failed(ReloadRun run, Plugin row) {
+    private static boolean failedIn(ReloadRun run, Plugin row) {
         boolean redirected =
                 run.plan().steps().stream()
                         .anyMatch(step ->

@@ -13,9 +13,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// The memory of one cluster: adds up its runs, oldest first, to what no later success has made up for. Knows nothing of how the
 /// cluster is now. Not thread-safe while runs are added.
@@ -32,6 +35,9 @@ public final class Ledger {
     /// The failures of builds that their mount has left since.
     private final Map<MountLocation, List<FailedReload>> past = new HashMap<>();
 
+    /// The failures that only a test read has shown. No reload ends them whose token is denied that read.
+    private final Set<FailedReload> ofReads = new HashSet<>();
+
     private final LeftSet leftSet = new LeftSet();
     private final Migrations migrations = new Migrations();
     private final List<ReloadRun> runs = new ArrayList<>();
@@ -46,7 +52,12 @@ public final class Ledger {
 
     public void add(ReloadRun run) {
         ReloadResults results = ReloadResults.of(run);
-        results.succeeded().forEach(this::replaceBy);
+        Set<MountLocation> denied = mounts(run, p -> p.cell().tests().lacksRight());
+        results.succeeded().stream()
+                .filter(s -> !denied.contains(s.mount()) || !failsRead(s))
+                .forEach(this::replaceBy);
+        Set<MountLocation> failsRead = mounts(run, p -> run.failsTest(p.place()));
+        results.failed().stream().filter(f -> failsRead.contains(f.mount())).forEach(ofReads::add);
         for (FailedReload later : results.failed()) {
             // Less knowledge doesn't replace the server's words about this mount.
             if (!later.suspected() && !later.unanswered() && !later.ofNeighbor()) {
@@ -66,6 +77,21 @@ public final class Ledger {
         leftSet.add(run);
         migrations.add(run, results);
         runs.add(run);
+    }
+
+    private static Set<MountLocation> mounts(ReloadRun run, Predicate<ReloadRun.Placed> which) {
+        if (run.plan().mounts().stream().allMatch(m -> m.testRead() == null)) {
+            return Set.of();
+        }
+        return run.placedCells()
+                .filter(which)
+                .map(p -> run.plan().locate(p.mount()))
+                .collect(Collectors.toSet());
+    }
+
+    private boolean failsRead(Success later) {
+        return open.getOrDefault(later.mount(), List.of()).stream()
+                .anyMatch(f -> ofReads.contains(f) && later.reaches(f) && f.tried(later.build()));
     }
 
     public void addUnreadable(Outline run) {

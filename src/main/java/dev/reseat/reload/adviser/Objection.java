@@ -271,6 +271,20 @@ sealed interface Objection {
         }
     }
 
+    /// It repairs what only a test read has shown, and the last repair's token was denied that read. The mounts may work.
+    record ReadDenied(ManualStep byHand) implements Objection {
+        @Override
+        public Holds holds() {
+            return Holds.EVERYTHING;
+        }
+
+        @Override
+        public List<ManualStep> cure() {
+            String text = "To end the failure, retry with a token that may do that read.";
+            return List.of(byHand, new ManualStep(ManualStep.Kind.SIGN_IN, text));
+        }
+    }
+
     /// The node has stayed active after the last step-down.
     record StaysActive(String node) implements Objection {
         @Override

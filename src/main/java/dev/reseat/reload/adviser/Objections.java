@@ -15,6 +15,7 @@ import dev.reseat.reload.advice.Repair;
 import dev.reseat.reload.plan.DownOnStandbys;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.RefusedScope;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
@@ -115,6 +116,7 @@ final class Objections {
                                 needsNewerBuild(step),
                                 staysActive(step),
                                 refusedTwice(step),
+                                readDenied(step, plan),
                                 overwritesSetting(plan),
                                 relapse(step, plan, outside.isPresent()))
                         .<Objection>flatMap(Optional::stream)
@@ -464,6 +466,24 @@ final class Objections {
                 : Optional.empty();
     }
 
+    private Optional<Objection> readDenied(FollowUp step, ReloadPlan plan) {
+        if (!step.repairs() || !s.hasSeries() || !s.damage().none()) {
+            return Optional.empty();
+        }
+        ReloadRun last = s.run();
+        Set<MountPath> denied =
+                last.placedCells()
+                        .filter(p -> p.cell().tests().lacksRight())
+                        .map(p -> p.mount().path())
+                        .collect(Collectors.toSet());
+        if (denied.isEmpty()
+                || !plan.mounts().stream().allMatch(m -> denied.contains(m.path()))
+                || last.cells().counts().failed() > 0) {
+            return Optional.empty();
+        }
+        return UnclearReads.toTry(s.runs()).map(Objection.ReadDenied::new);
+    }
+
     private Optional<Objection> staysActive(FollowUp step) {
         if (!(step instanceof NextStep next) || step.kind() != Kind.STEP_DOWN) {
             return Optional.empty();
@@ -487,7 +507,7 @@ final class Objections {
         }
         FailedReplacement move = s.undoneBy(step).orElse(null);
         if (move != null) {
-            return move.hopeless() && allDown(back) ? Optional.empty() : needsOldFile(move);
+            return new OldFile(s, move).objection(back);
         }
         return DownBefore.of(s, back)
                 .map(DownBefore::sentence)
@@ -495,24 +515,6 @@ final class Objections {
                 .map(why ->
                         new Objection.Relapse(
                                 s.troubled() ? Optional.of(why) : Optional.empty(), asked));
-    }
-
-    /// Only a reading since the last run counts, because that run may have brought a mount back.
-    private boolean allDown(ReloadPlan plan) {
-        Set<MountPath> down =
-                s.mounts().stream()
-                        .filter(Assessed::downEverywhere)
-                        .map(a -> a.mount().path())
-                        .collect(Collectors.toSet());
-        return plan.mounts().stream().allMatch(m -> down.contains(m.path()));
-    }
-
-    private Optional<Objection> needsOldFile(FailedReplacement move) {
-        String why =
-                "%s was down before this move, so going back helps only with its old file."
-                        .formatted(move.left().fullName());
-        return Optional.of(
-                new Objection.Relapse(s.troubled() ? Optional.of(why) : Optional.empty(), true));
     }
 
     private Optional<String> failedEarlier(ReloadPlan back) {

@@ -13,7 +13,6 @@ import dev.reseat.reload.plan.DownOnStandbys;
 import dev.reseat.reload.plan.FileChecks;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.plugins.MountPath;
-import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.NodeRole;
@@ -135,12 +134,9 @@ record Preparations(Situation s, StepPlanner planner) {
     /// For a guess, that end is the repair.
     private List<ManualStep> comparisons(FollowUp step, ReloadPlan plan) {
         List<ManualStep> steps = ManualStep.comparisons(plan);
-        Plugin old = s.undoneBy(step).map(FailedReplacement::left).orElse(null);
-        if (old != null) {
-            return reworded(
-                    steps,
-                    "Restore the file or the image of %s on all nodes. Then compare the file’s sha256 on each with %s…, and go back only if all agree."
-                            .formatted(old.fullName(), old.build().shortSha()));
+        FailedReplacement undone = s.undoneBy(step).orElse(null);
+        if (undone != null) {
+            return List.of(new OldFile(s, undone).restore(plan));
         }
         if (step.kind() != Kind.MOVE) {
             return steps;
@@ -151,17 +147,13 @@ record Preparations(Situation s, StepPlanner planner) {
             text +=
                     " To keep the present version instead, make sure that each node has its file, and remove %1$s from the catalog.";
         }
-        return reworded(
-                steps,
+        String words =
                 text.formatted(
                         step instanceof NextConnectionMove move
                                 ? move.target().version()
-                                : plan.choice().version()));
-    }
-
-    private static List<ManualStep> reworded(List<ManualStep> steps, String text) {
+                                : plan.choice().version());
         return steps.stream()
-                .map(manual -> new ManualStep(manual.kind(), text, manual.command()))
+                .map(manual -> new ManualStep(manual.kind(), words, manual.command()))
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package dev.reseat.reload.verdict;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.ExpectedBuild;
+import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadPlan;
@@ -125,11 +126,14 @@ public final class StopConditions {
     }
 
     /// A denied test read stops a series once at each node. *Continue* begins at the first node again, and could never pass it.
+    /// A job that only repeats its command has read nothing, so it takes no new build past that node.
     private static boolean leftToUser(ReloadRun run, CellRef place) {
         ReloadPlan plan = run.plan();
         TestRead read = plan.mounts().get(place.mount()).testRead();
         return read != null
                 && run.confirmedAsAllowed(place)
+                && (!plan.choice().earlier().isEmpty()
+                        || plan.mounts().stream().noneMatch(PlannedMount::changes))
                 && plan.askedByHand(read, plan.nodes().get(place.node()));
     }
 

@@ -135,6 +135,7 @@ record AdvisedSteps(NextSteps steps, Set<MountPath> own, boolean movesOn, boolea
                 .filter(o ->
                         steps.recommends(o)
                                 || own.isEmpty()
+                                || (o.kind() == Kind.MOVE && o.step() instanceof NextConnectionMove)
                                 || (o.step() instanceof NextStep step
                                         && !Collections.disjoint(step.mounts(), own)))
                 .limit(BUTTONS)

@@ -155,7 +155,10 @@ public final class SharedFiles {
                 .filter(start -> start.ran() || isOf(start, row))
                 .findFirst()
                 .filter(start -> start.ran() && isOf(start, row))
-                .filter(start -> !overtaken(start, active.asked()))
+                .filter(start ->
+                        start.connection().isEmpty()
+                                ? !overtaken(start, active.asked())
+                                : !connectionContradicts(start))
                 .isPresent();
     }
 
@@ -227,6 +230,10 @@ public final class SharedFiles {
                                 && f.connection().equals(start.connection()))) {
             return false;
         }
+        return connectionContradicts(start);
+    }
+
+    private boolean connectionContradicts(FileStart start) {
         Optional<String> pin =
                 snapshot.catalog()
                         .known()

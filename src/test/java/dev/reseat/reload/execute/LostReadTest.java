@@ -11,6 +11,7 @@ import dev.reseat.fakes.RecordedCalls;
 import dev.reseat.fakes.ScriptedCluster;
 import dev.reseat.reload.EarlierRun;
 import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.SimulatedRun;
@@ -26,9 +27,11 @@ import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.TestRead;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.TestResult;
+import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.NodeRole;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -63,6 +66,22 @@ class LostReadTest {
 
     private static ReloadPlan global(int mounts) {
         return TestReadRunTest.withTestRead(SimulatedRun.global(mounts), READ.path());
+    }
+
+    /// Returns the plan as *Continue* makes it, which knows its move.
+    private static ReloadPlan continued(ReloadPlan p) {
+        ReloadChoice c = p.choice();
+        ReloadChoice following =
+                new ReloadChoice(
+                        c.target(),
+                        c.scope(),
+                        c.pace(),
+                        c.nodes(),
+                        null,
+                        false,
+                        c.pinning(),
+                        p.mounts());
+        return Plans.with(p, following, p.mounts(), p.steps(), p.interrupted(), p.checks());
     }
 
     private ReloadPlan continuing(ReloadPlan plan) {
@@ -222,12 +241,56 @@ class LostReadTest {
         assertEquals(
                 "Your token was denied docs-0/config on bao-0, bao-1, bao-2. Read that by hand with another token.",
                 verdict.beside());
+    }
+
+    @Test
+    void aDeniedReadEndsNoFailureThatOnlyThisReadHasShown() throws Exception {
+        breakRead();
+        ReloadRun repair = run(global(3), all(DENIED), all(DENIED));
+
+        List<FailedReload> open = Ledger.of(runs.getFirst(), repair).open();
+        NextSteps next =
+                TestReadRunTest.advice(
+                        RunSeries.of(List.of(runs.getFirst()), checked(repair, DENIED)), open);
+
+        assertEquals(Ledger.of(runs.getFirst()).open(), open);
+        assertEquals(Optional.empty(), next.recommended());
+        assertTrue(next.first().stream().anyMatch(m -> m.kind() == ManualStep.Kind.TRY_READ));
+        assertEquals(1, next.of(NextStep.Kind.CONTINUE).size());
+    }
+
+    /// The canary stays down, so its read has no result.
+    private void takeDown() throws Exception {
+        run(
+                global(3),
+                all(WORKS),
+                all(SILENT),
+                cluster ->
+                        cluster.probes((_, _, since) ->
+                                since == null ? RecordedCalls.SERVES : RecordedCalls.DOWN));
+    }
+
+    @Test
+    void aDeniedReadEndsTheFailureOfAMountThatWasDown() throws Exception {
+        takeDown();
+
+        ReloadRun repair = run(global(1), all(DENIED), all(DENIED), LostReadTest::downAtFirst);
+
         assertEquals(List.of(), Ledger.of(runs.getFirst(), repair).open());
     }
 
     @Test
-    void theRestWaitsForADeniedReadByHand() throws Exception {
+    void aCommandThatIsOnlyRepeatedNeverPassesADeniedRead() throws Exception {
         breakRead();
+
+        for (int attempt = 0; attempt < 3; attempt++) {
+            assertEquals(2, run(global(3), all(DENIED), all(DENIED)).mountsNotTouched());
+        }
+    }
+
+    @Test
+    void theRestWaitsForADeniedReadByHand() throws Exception {
+        takeDown();
         ReloadRun repair = run(global(3), all(DENIED), all(DENIED));
 
         ReloadRun checked = checked(repair, DENIED);
@@ -254,13 +317,11 @@ class LostReadTest {
     void aDenialStopsOnceAtEachNode() throws Exception {
         breakRead();
         List<Integer> sent = new ArrayList<>();
+        ReloadPlan rest =
+                continued(TestReadRunTest.withTestRead(Plans.nodeByNode(BAO_2_7, 2), READ.path()));
 
         for (int attempt = 0; attempt < 4; attempt++) {
-            ReloadRun run =
-                    run(
-                            TestReadRunTest.withTestRead(Plans.nodeByNode(BAO_2_7, 2), READ.path()),
-                            all(DENIED),
-                            all(DENIED));
+            ReloadRun run = run(rest, all(DENIED), all(DENIED));
             sent.add((int) run.placedCells().filter(p -> run.touched(p.place())).count());
             assertFalse(run.verdict().orElseThrow().confirmed());
         }

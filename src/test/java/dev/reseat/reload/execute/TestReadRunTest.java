@@ -32,6 +32,8 @@ import dev.reseat.vault.TestRead;
 import dev.reseat.vault.answer.TestResult;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.FailedReloads;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -227,14 +229,21 @@ class TestReadRunTest {
         return advice(RunSeries.of(List.of(), run));
     }
 
-    /// Advises while only the first of three mounts runs the new version.
     static NextSteps advice(RunSeries series) {
+        return advice(series, List.of());
+    }
+
+    /// Advises while only the first of three mounts runs the new version.
+    static NextSteps advice(RunSeries series, List<FailedReload> standing) {
         List<Mount> mounts =
                 List.of(
                         Example.mount("docs-0/", "docs", Plans.NEW.version(), Plans.NEW),
                         Example.mount("docs-1/", "docs", Plans.NEW.version(), Plans.OLD),
                         Example.mount("docs-2/", "docs", Plans.NEW.version(), Plans.OLD));
-        return Plans.after(series, Example.snapshot(BAO_2_7, mounts, Plans.ROWS));
+        FailedReloads memory =
+                new FailedReloads(standing, List.of(), List.of(), List.of(), List.of(), "", "");
+        return Plans.after(
+                series, Assessment.of(Example.snapshot(BAO_2_7, mounts, Plans.ROWS)).with(memory));
     }
 
     @ParameterizedTest
