@@ -136,6 +136,36 @@ class AdviceFromMemoryTest {
     }
 
     @Test
+    void aMountThatGoesDownLaterStillGetsItsRepair() throws JournalException {
+        succeeds("billing/", neighbor("crm/"));
+        succeeds("crm/", neighbor("billing/"));
+        rig.rows(row ->
+                row.mount().path().value().equals("billing/")
+                        ? row.withDown("backend is nil")
+                        : row);
+
+        Session status = rig.session();
+
+        assertEquals(
+                NextStep.Kind.HEAL,
+                status.advice(status.read(), true)
+                        .getFirst()
+                        .steps()
+                        .recommended()
+                        .orElseThrow()
+                        .kind());
+    }
+
+    @Test
+    void aNeighborThatNobodyHasReloadedStillGetsItsRepair() throws JournalException {
+        succeeds("billing/", neighbor("crm/"));
+
+        ReloadRun run = succeeds("crm/", neighbor("payroll/"));
+
+        assertEquals(List.of(new MountPath("payroll/")), recommended(run).mounts());
+    }
+
+    @Test
     void aReloadThatHarmsNoNeighborStartsThatCountAnew() throws JournalException {
         succeeds("billing/", neighbor("crm/"), neighbor("payroll/"));
         succeeds("crm/");

@@ -145,6 +145,25 @@ class BadImageTest {
     }
 
     @Test
+    void aMendedImageIsNotGivenUpOnceTheBadRowIsRemoved() throws Exception {
+        AdvisedCluster site = afterTwoFailures();
+        site.cluster.register(Example.build("v3.0.0"));
+        site.cluster.unregister(NEW);
+
+        assertFalse(recommendsWayBack(site));
+    }
+
+    @Test
+    void aReloadOfTheOldVersionWithTheNewFileSaysNothingAgainstIt() throws Exception {
+        AdvisedCluster site = afterBadImage(Example.BAO_2_7);
+        site.send(site.plan(ReloadScope.GLOBAL, null));
+        takeRecommended(site);
+        takeRecommended(site);
+
+        assertTrue(recommendsWayBack(site));
+    }
+
+    @Test
     void itIsNotRecommendedIfTheImageBeforeWasBadToo() throws Exception {
         AdvisedCluster site = afterTwoFailures();
         PluginBuild next = Example.build("v3.0.0");

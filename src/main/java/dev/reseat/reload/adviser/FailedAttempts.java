@@ -44,6 +44,7 @@ final class FailedAttempts {
     private final Map<Spot, Integer> harmful = new HashMap<>();
 
     private final Set<Place> worked = new HashSet<>();
+    private final Set<MountLocation> reloaded = new HashSet<>();
 
     /// @param earlier the open failures from before the series, which were first attempts
     /// @param runs the oldest first
@@ -65,6 +66,7 @@ final class FailedAttempts {
             Place place = new Place(s.mount(), name(s.node()));
             suspected.remove(place);
             worked.add(place);
+            reloaded.add(s.mount());
         }
         // A success shows that the cause is gone, unless another mount has failed there.
         started.removeAll(failed);
@@ -146,8 +148,9 @@ final class FailedAttempts {
                 .findFirst();
     }
 
-    /// Returns true if a plan starts a build at a node where its last two reloads have each made a neighbor fail.
+    /// Returns true if a plan reloads a mount again, at a node where two reloads of its build have each made a neighbor fail.
     boolean harmedNeighborsTwice(ReloadPlan plan) {
-        return harmful.entrySet().stream().anyMatch(e -> e.getValue() > 1 && e.getKey().isIn(plan));
+        return harmful.entrySet().stream().anyMatch(e -> e.getValue() > 1 && e.getKey().isIn(plan))
+                && plan.mounts().stream().map(plan::locate).anyMatch(reloaded::contains);
     }
 }

@@ -14,8 +14,10 @@ import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.advice.Repair;
 import dev.reseat.reload.plan.DownOnStandbys;
 import dev.reseat.reload.state.ConnectionResults;
+import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.RefusedScope;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
@@ -125,9 +127,9 @@ final class Objections {
         if (!found.isEmpty()) {
             return found;
         }
-        return neighborsFailedTwice(step, plan)
-                .or(() -> standbysNeedRestart(plan))
+        return standbysNeedRestart(plan)
                 .or(() -> missedVersion(plan))
+                .or(() -> neighborsFailedTwice(step, plan))
                 .stream()
                 .toList();
     }
@@ -437,8 +439,13 @@ final class Objections {
         return connection || mount ? Optional.of(new Objection.FailedTwice()) : Optional.empty();
     }
 
+    /// A mount that has gone down since, or that can't save, is another trouble.
     private Optional<Objection> neighborsFailedTwice(FollowUp step, ReloadPlan plan) {
-        return step.repairs() && s.attempts().harmedNeighborsTwice(plan)
+        if (!step.repairs() || !s.attempts().harmedNeighborsTwice(plan)) {
+            return Optional.empty();
+        }
+        Set<MountLocation> leftDown = Set.copyOf(Damage.atEnd(s.run()).mounts());
+        return leftDown.containsAll(s.damage().mounts()) && RepairRules.stepDown(s).isEmpty()
                 ? Optional.of(new Objection.NeighborsFailedTwice())
                 : Optional.empty();
     }

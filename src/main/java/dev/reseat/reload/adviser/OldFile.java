@@ -4,6 +4,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.advice.FailedReplacement;
 import dev.reseat.reload.plan.FileChecks;
 import dev.reseat.text.Plurals;
+import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
@@ -80,17 +81,18 @@ record OldFile(Situation s, FailedReplacement move) {
 
     /// Returns true if the file may hold a higher version by now, such as that of a mended image.
     private boolean hasSuccessor() {
-        return s.now()
-                .files()
-                .doubt(move.failed())
-                .map(SharedFiles.Doubt::other)
-                .filter(other -> other.isHigherThan(move.failed()) && !other.equals(move.left()))
-                .isPresent();
+        SharedFiles files = s.now().files();
+        List<Plugin> rivals = files.rivals(move.left());
+        // A removed row has no doubt of its own.
+        return (files.doubt(move.failed()).isPresent() || !rivals.contains(move.failed()))
+                && rivals.stream().anyMatch(rival -> rival.isHigherThan(move.failed()));
     }
 
-    /// The image before this one may have been bad too.
+    /// The image before this one may have been bad too. A node that only lacks the backend doesn't show that.
     private boolean oldVersionHasFailed() {
         return StateRules.failedVersions(s.now())
+                .filter(f -> f.recentAt(s.now().snapshot().begunAt()))
+                .filter(f -> !f.suspected() && !Probe.Down.noBackend(f.words()))
                 .anyMatch(
                         f -> f.plugin().equals(move.left().name()) && f.tried(move.left().build()));
     }

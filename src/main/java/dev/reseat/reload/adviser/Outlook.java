@@ -116,7 +116,7 @@ record Outlook(Situation s, List<TriedStep> tried) {
             return true;
         }
         // Another reading can't end such a failure, so `status` would recommend itself for ever.
-        if (s.watched().isEmpty() && tried.stream().anyMatch(TriedStep::endsAdvice)) {
+        if (s.watched().isEmpty() && !down() && tried.stream().anyMatch(TriedStep::endsAdvice)) {
             return false;
         }
         boolean trouble = !s.damage().none() || connectionsDown() || (leftSet() && s.troubled());

@@ -48,9 +48,7 @@ record StepList(Situation s, List<TriedStep> tried) {
             return withNotes(new Recommendation.Nothing());
         }
         Set<ManualStep> byHand = obstacles();
-        tried.stream()
-                .filter(t -> t.offered() && t.holds(Objection.Holds.THE_MOVE))
-                .forEach(t -> byHand.addAll(t.before()));
+        byHand.addAll(forHeldSteps());
         if (s.hasSeries()) {
             new RunCures(s).connections().ifPresent(byHand::add);
         }
@@ -72,6 +70,23 @@ record StepList(Situation s, List<TriedStep> tried) {
                                         manual -> manual.kind() != ManualStep.Kind.PAUSE_WRITES))
                         .toList(),
                 List.copyOf(notes()));
+    }
+
+    /// After a denied test read, only that read tells whether any cause is left.
+    private List<ManualStep> forHeldSteps() {
+        List<ManualStep> read =
+                tried.stream()
+                        .flatMap(t -> t.objections().stream())
+                        .filter(Objection.ReadDenied.class::isInstance)
+                        .flatMap(o -> o.cure().stream())
+                        .toList();
+        if (!read.isEmpty()) {
+            return read;
+        }
+        return tried.stream()
+                .filter(t -> t.offered() && t.holds(Objection.Holds.THE_MOVE))
+                .flatMap(t -> t.before().stream())
+                .toList();
     }
 
     /// Lists what the cluster itself needs. Without a quorum, no token can be checked and nothing can be read.

@@ -255,7 +255,9 @@ class LostReadTest {
 
         assertEquals(Ledger.of(runs.getFirst()).open(), open);
         assertEquals(Optional.empty(), next.recommended());
-        assertTrue(next.first().stream().anyMatch(m -> m.kind() == ManualStep.Kind.TRY_READ));
+        assertEquals(
+                List.of(ManualStep.Kind.TRY_READ, ManualStep.Kind.SIGN_IN),
+                next.first().stream().map(ManualStep::kind).toList());
         assertEquals(1, next.of(NextStep.Kind.CONTINUE).size());
     }
 
