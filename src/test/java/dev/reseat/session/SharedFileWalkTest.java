@@ -158,7 +158,12 @@ class SharedFileWalkTest {
             boolean plain = !bad && sequel == Sequel.NONE;
             // Connections run only on the active node, and a single row has no doubt at any node.
             boolean nodesMatter = plain && catalog.size() == 2 && users != Users.CONNECTION;
+            // A third row and an unregistered build show only after a start has met the file.
+            boolean started = history == History.RELOADED || history == History.MOVED;
+            boolean third = catalog.size() > 2;
             return follows
+                    && (started || (!third && !file.active.equals(STRANGER)))
+                    && (!third || (users != Users.ONE_MOUNT && sequel != Sequel.FILE_ARRIVES))
                     && (nodesMatter || file.alike())
                     && (catalog.size() > 1 || (plain && !file.active.equals(STRANGER)))
                     && (!bad
@@ -602,6 +607,6 @@ class SharedFileWalkTest {
                 "",
                 BROKEN.stream().limit(3).collect(Collectors.joining("\n")),
                 BROKEN.size() + " times");
-        assertEquals(2286, walked);
+        assertEquals(1764, walked);
     }
 }
