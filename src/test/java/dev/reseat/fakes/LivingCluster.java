@@ -108,6 +108,7 @@ public final class LivingCluster extends PartialCluster {
     private boolean electing;
     private boolean ownErrors;
     private boolean unprobed;
+    private final List<String> gaps = new ArrayList<>();
     private final Set<String> crashedOn = new HashSet<>();
     private final Map<String, DatabaseConnection> connections = new TreeMap<>();
     private String pin = "";
@@ -404,6 +405,11 @@ public final class LivingCluster extends PartialCluster {
         return this;
     }
 
+    /// Lets each reading lack a list of mounts.
+    public synchronized void missList(String why) {
+        gaps.add(why);
+    }
+
     /// Lets readings probe no mount, as those of a large cluster leave out most.
     public synchronized void leaveUnprobed() {
         unprobed = true;
@@ -634,7 +640,7 @@ public final class LivingCluster extends PartialCluster {
                 }
             }
         }
-        return new ExternalMounts(rows, List.of());
+        return new ExternalMounts(rows, List.copyOf(gaps));
     }
 
     private String down(String node, String mount) {

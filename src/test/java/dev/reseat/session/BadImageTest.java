@@ -107,11 +107,9 @@ class BadImageTest {
 
     @Test
     void itIsNotRecommendedWhileAMountWorksOnAnyNode() throws Exception {
-        AdvisedCluster site = new AdvisedCluster(Example.BAO_2_7, MOUNTS.size());
-        site.cluster.fail(NEW, "docs-0/", "bao-2");
-        rollOut(site, NEW);
-        takeRecommended(site);
-        takeRecommended(site);
+        AdvisedCluster site = afterTwoFailures();
+        site.cluster.failNoMore();
+        site.cluster.bringBack("bao-2");
 
         assertFalse(recommendsWayBack(site));
         assertEquals(1, site.advice().of(Kind.GO_BACK).size());
@@ -129,6 +127,14 @@ class BadImageTest {
     void itIsNotRecommendedWhileANodeIsOutOfReach() throws Exception {
         AdvisedCluster site = afterTwoFailures();
         site.cluster.hide("bao-2");
+
+        assertFalse(recommendsWayBack(site));
+    }
+
+    @Test
+    void itIsNotRecommendedWhileTheMountsOfANamespaceGotNoAnswer() throws Exception {
+        AdvisedCluster site = afterTwoFailures();
+        site.cluster.missList("team/: no answer");
 
         assertFalse(recommendsWayBack(site));
     }

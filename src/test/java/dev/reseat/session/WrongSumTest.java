@@ -164,6 +164,19 @@ class WrongSumTest {
     }
 
     @Test
+    void aProbeWithoutAnAnswerEndsNoEvidence() throws Exception {
+        AdvisedCluster site = upgraded(Example.VAULT_1_20);
+        site.cluster.putFile(OLD);
+        site.send(site.plan(ReloadScope.LOCAL, OLD.version()));
+        site.cluster.leaveUnprobed();
+        site.cluster.endToken();
+        Session session = site.session();
+
+        assertEquals(
+                Optional.empty(), session.read().files().doubt(Example.row("docs/", "docs", OLD)));
+    }
+
+    @Test
     void aCauseNamesEachNodeThatHasItInOtherWords() throws Exception {
         AdvisedCluster site = upgraded(Example.BAO_2_7, ALL);
         site.cluster.unregister(OLD);

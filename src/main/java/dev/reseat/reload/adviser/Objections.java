@@ -123,10 +123,10 @@ final class Objections {
                                 relapse(step, plan, outside.isPresent()))
                         .<Objection>flatMap(Optional::stream)
                         .toList();
-        // These hold all steps, and a restart starts the build too. So they wait for all others.
         if (!found.isEmpty()) {
             return found;
         }
+        // These hold all steps, and a restart starts the build too. So they wait for all others.
         return standbysNeedRestart(plan)
                 .or(() -> missedVersion(plan))
                 .or(() -> neighborsFailedTwice(step, plan))

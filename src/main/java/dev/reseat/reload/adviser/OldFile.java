@@ -39,6 +39,7 @@ record OldFile(Situation s, FailedReplacement move) {
         List<String> users = usersOfNewBuild();
         if (move.hopeless()
                 && users.isEmpty()
+                && !listIsMissing()
                 && allDown(back)
                 && !hasSuccessor()
                 && !oldVersionHasFailed()) {
@@ -62,6 +63,14 @@ record OldFile(Situation s, FailedReplacement move) {
                 .map(m -> m.seenFrom(s.here()))
                 .distinct()
                 .toList();
+    }
+
+    /// A list that got no answer may have such a mount. One that a policy forbids would never come, and a node has its own rule.
+    private boolean listIsMissing() {
+        ExternalMounts read = s.now().snapshot().external();
+        return read.gaps().stream()
+                .anyMatch(gap ->
+                        !read.forbidden().contains(gap) && !read.nodeByGap().containsKey(gap));
     }
 
     /// Only a reading since the last run counts, because that run may have brought a mount back. They may work on an unseen node.
