@@ -77,7 +77,7 @@ public record HttpClients(
                         .callTimeout(Cluster.PROBE_LIMIT)
                         .connectionPool(new ConnectionPool(IDLE_LINES, BURST, TimeUnit.SECONDS))
                         .retryOnConnectionFailure(false)
-                        .addNetworkInterceptor(new SendOnceInterceptor())
+                        .addNetworkInterceptor(SendOnceInterceptor.droppingLateAnswers())
                         .build();
         OkHttpClient reload =
                 quiet.newBuilder()
@@ -113,15 +113,16 @@ public record HttpClients(
     }
 
     /// Returns these clients with probes that wait as long as a login takes. A login is sent like a probe, because some codes
-    /// count only once. Each has its own connection, because the user may take long to answer in between.
+    /// count only once. Each has its own connection, because the user may take long to answer in between. A late answer counts.
     public HttpClients forLogin() {
-        OkHttpClient patient =
+        OkHttpClient.Builder patient =
                 probe.newBuilder()
                         .readTimeout(LOGIN)
                         .callTimeout(LOGIN)
-                        .connectionPool(new ConnectionPool(0, 1, TimeUnit.SECONDS))
-                        .build();
-        return new HttpClients(network.unpaced(), single, list, patient, reload);
+                        .connectionPool(new ConnectionPool(0, 1, TimeUnit.SECONDS));
+        patient.networkInterceptors()
+                .replaceAll(i -> i instanceof SendOnceInterceptor ? new SendOnceInterceptor() : i);
+        return new HttpClients(network.unpaced(), single, list, patient.build(), reload);
     }
 
     /// Returns these clients with a probe that has no time limit, but ends when the given question is cancelled.

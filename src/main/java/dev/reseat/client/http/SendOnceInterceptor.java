@@ -18,6 +18,23 @@ public final class SendOnceInterceptor implements Interceptor {
     /// abort the reload.
     public static final int LARGEST_STORED = 8 * 1024 * 1024;
 
+    private final boolean keepsLate;
+
+    /// Keeps even an answer that ends after the time limit, because it may hold a token.
+    public SendOnceInterceptor() {
+        this(true);
+    }
+
+    private SendOnceInterceptor(boolean keepsLate) {
+        this.keepsLate = keepsLate;
+    }
+
+    /// Drops an answer that ends after the time limit, because the limit may have caused it. Java half-closes the socket then, and
+    /// Vault answers "context canceled".
+    static SendOnceInterceptor droppingLateAnswers() {
+        return new SendOnceInterceptor(false);
+    }
+
     @Override
     public Response intercept(Chain chain) throws IOException {
         SendState sent = chain.request().tag(SendState.class);
@@ -40,6 +57,9 @@ public final class SendOnceInterceptor implements Interceptor {
                 } else {
                     sent.sign();
                 }
+            }
+            if (!keepsLate && chain.call().isCanceled()) {
+                throw new IOException("the answer came after the time limit");
             }
             sent.answered(response.code(), response.headers(), ByteString.of(stored.toByteArray()));
         }
