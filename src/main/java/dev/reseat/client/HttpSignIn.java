@@ -149,7 +149,9 @@ public final class HttpSignIn implements SignIn {
     @Override
     public Greeting greet(ServerAddress server, Consumer<ConnectionStep.Stage> begun) {
         try (HttpClients clients = clients(server)) {
-            return new AddressFallback(clients, begun).in(server).greeting();
+            AddressFallback.Found found = new AddressFallback(clients, begun).in(server);
+            found.clients().closeIdle();
+            return found.greeting();
         } catch (RequestFailedException u) {
             return new Greeting.NotMet(u.why(), List.of());
         }
@@ -184,6 +186,7 @@ public final class HttpSignIn implements SignIn {
             HttpClients clients = clients(server);
             try {
                 AddressFallback.Found found = new AddressFallback(clients, _ -> {}).in(server);
+                clients = found.clients();
                 return switch (found.greeting()) {
                     case Greeting.NotMet no -> throw new RequestFailedException(no.why());
                     case Greeting.Met met ->

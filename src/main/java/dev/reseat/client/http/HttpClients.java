@@ -63,7 +63,7 @@ public record HttpClients(
                         .followSslRedirects(false)
                         .authenticator(Authenticator.NONE)
                         .connectTimeout(CONNECT)
-                        .connectionPool(new ConnectionPool(IDLE_LINES, 1, TimeUnit.MINUTES))
+                        .connectionPool(readPool())
                         .build();
         OkHttpClient single = quiet.newBuilder().callTimeout(SINGLE).build();
         OkHttpClient list =
@@ -92,6 +92,21 @@ public record HttpClients(
                         .addNetworkInterceptor(new SendOnceInterceptor())
                         .build();
         return new HttpClients(network, single, list, probe, reload);
+    }
+
+    private static ConnectionPool readPool() {
+        return new ConnectionPool(IDLE_LINES, 1, TimeUnit.MINUTES);
+    }
+
+    /// Returns these clients with an empty pool for reads. Unlike [#closeIdle()], that also leaves busy connections behind.
+    public HttpClients withNewReadPool() {
+        ConnectionPool pool = readPool();
+        return new HttpClients(
+                network,
+                single.newBuilder().connectionPool(pool).build(),
+                list.newBuilder().connectionPool(pool).build(),
+                probe,
+                reload);
     }
 
     /// Returns these clients with longer limits for reads. Single ones wait for a minute at most, because a node that hangs would

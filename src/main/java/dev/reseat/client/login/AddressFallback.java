@@ -23,7 +23,8 @@ public record AddressFallback(HttpClients clients, Consumer<ConnectionStep.Stage
     /// The result at one address.
     ///
     /// @param addresses where a token may go if the sign-in goes on there
-    public record Found(TrustedAddresses addresses, Greeting greeting) {
+    /// @param clients replace the given ones, whose connections may lead to an earlier pod
+    public record Found(TrustedAddresses addresses, Greeting greeting, HttpClients clients) {
         /// A sealed node can't sign anybody in, but another node of its cluster may.
         private boolean gone() {
             return switch (greeting) {
@@ -57,11 +58,15 @@ public record AddressFallback(HttpClients clients, Consumer<ConnectionStep.Stage
 
     /// In Kubernetes, tries one pod after the other. Prefers the answer of a sealed pod to that of an unreachable one.
     private Found greetPods(NodeAddress at, List<NodeAddress> entered) {
-        Found best = greet(at, entered);
+        Found best = greet(clients, at, entered);
         Optional<PodAddresses> pods = clients.network().transport().pods();
         while (best.gone() && pods.isPresent() && pods.get().nextEntry()) {
             clients.closeIdle();
-            Found next = greet(at, entered);
+            // All pods have one address, and a canceled request may still hold its connection.
+            Found next = greet(clients.withNewReadPool(), at, entered);
+            if (next.gone()) {
+                next.clients().closeIdle();
+            }
             if (!next.gone() || !(best.greeting() instanceof Greeting.Met)) {
                 best = next;
             }
@@ -76,18 +81,19 @@ public record AddressFallback(HttpClients clients, Consumer<ConnectionStep.Stage
                             "no pod of this cluster is reachable",
                             "Check the pods with kubectl.",
                             why.words());
-            return new Found(best.addresses(), new Greeting.NotMet(none, not.steps()));
+            return new Found(
+                    best.addresses(), new Greeting.NotMet(none, not.steps()), best.clients());
         }
         return best;
     }
 
-    private Found greet(NodeAddress at, List<NodeAddress> entered) {
+    private Found greet(HttpClients through, NodeAddress at, List<NodeAddress> entered) {
         TrustedAddresses addresses =
                 new TrustedAddresses(
                         at, entered.stream().filter(other -> !other.equals(at)).toList());
         ConnectionAttempt attempt = new ConnectionAttempt(begun);
-        ReadClient client = new ReadClient(clients.withListener(attempt), addresses, null);
-        return new Found(addresses, new ServerProbe(client, attempt).greet(at));
+        ReadClient client = new ReadClient(through.withListener(attempt), addresses, null);
+        return new Found(addresses, new ServerProbe(client, attempt).greet(at), through);
     }
 
     /// Names the reason of each address, and how far the first attempt got.
@@ -110,6 +116,7 @@ public record AddressFallback(HttpClients clients, Consumer<ConnectionStep.Stage
         return new Found(
                 gone.getFirst().addresses(),
                 new Greeting.NotMet(
-                        new VaultFailure.Unreachable(first.why().tried(), words), first.steps()));
+                        new VaultFailure.Unreachable(first.why().tried(), words), first.steps()),
+                gone.getFirst().clients());
     }
 }

@@ -134,7 +134,7 @@ class AddressFallbackTest {
         return VaultDouble.failure(signIn(entered));
     }
 
-    private static void play(Replay server, boolean sealed, String cluster) {
+    static void play(Replay server, boolean sealed, String cluster) {
         String state =
                 "{\"initialized\":true,\"sealed\":%s,\"standby\":false,\"version\":\"2.7.2\",\"commit_date\":\"x\",\"cluster_name\":\"%s\"}"
                         .formatted(sealed, cluster);
