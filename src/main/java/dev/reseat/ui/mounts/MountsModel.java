@@ -82,7 +82,7 @@ public final class MountsModel {
                         .uncut(),
                 Column.words("state", "mounts.state", 142, MountRow::state)
                         .cells(TableCells.badge(MountRow::badge))
-                        .narrowIfEmpty()
+                        .inSightUnlessEmpty()
                         .filtered(MountRow::stateKind, Comparator.naturalOrder())
                         .worded(STATES)
                         .written(MountRow::stateWord),

@@ -37,12 +37,14 @@ public record Column<R>(
     /// @param width in pixels at the default text size; the last column takes the remaining space
     /// @param copied true if it is exported even while it is hidden
     /// @param exported its title in copies and files
+    /// @param inSight true if it is drawn further left rather than outside the table
     public record Look<R>(
             Supplier<TableCell<R, R>> cells,
             double width,
             boolean shown,
             boolean copied,
-            String exported) {}
+            String exported,
+            boolean inSight) {}
 
     /// A value of each row to compare by.
     ///
@@ -63,7 +65,7 @@ public record Column<R>(
                 id,
                 Messages.text(key),
                 text,
-                new Look<>(TableCells.words(text), width, true, false, Messages.text(key)),
+                new Look<>(TableCells.words(text), width, true, false, Messages.text(key), false),
                 new Key<>(text, Comparator.naturalOrder()),
                 id,
                 nothingWhereBlank(text),
@@ -105,22 +107,28 @@ public record Column<R>(
 
     /// Returns a copy with other cells.
     public Column<R> cells(Supplier<TableCell<R, R>> cells) {
-        return look(new Look<>(cells, look.width, look.shown, look.copied, look.exported));
+        return look(
+                new Look<>(
+                        cells, look.width, look.shown, look.copied, look.exported, look.inSight));
     }
 
     /// Returns a copy that is hidden until the user shows it.
     public Column<R> hidden() {
-        return look(new Look<>(look.cells, look.width, false, look.copied, look.exported));
+        return look(
+                new Look<>(
+                        look.cells, look.width, false, look.copied, look.exported, look.inSight));
     }
 
     /// Returns a copy that is exported even while it is hidden, because scripts expect it.
     public Column<R> copied() {
-        return look(new Look<>(look.cells, look.width, look.shown, true, look.exported));
+        return look(
+                new Look<>(look.cells, look.width, look.shown, true, look.exported, look.inSight));
     }
 
     /// Returns a copy that keeps an earlier title in copies and files, because scripts read it.
     public Column<R> exportedAs(String earlier) {
-        return look(new Look<>(look.cells, look.width, look.shown, look.copied, earlier));
+        return look(
+                new Look<>(look.cells, look.width, look.shown, look.copied, earlier, look.inSight));
     }
 
     /// Returns a copy that sorts by another value than its text.
@@ -169,9 +177,11 @@ public record Column<R>(
         return new Column<>(id, title, text, look, key, field, value, filterKey, words, drawn);
     }
 
-    /// Returns a copy that keeps its width, but is narrow while no row has a text.
-    public Column<R> narrowIfEmpty() {
-        return uncut(row -> text.apply(row).isEmpty() ? "" : "-");
+    /// Returns a copy that keeps its width, but is narrow while no row has a text. Otherwise the table keeps it in sight.
+    public Column<R> inSightUnlessEmpty() {
+        return look(new Look<>(
+                        look.cells, look.width, look.shown, look.copied, look.exported, true))
+                .uncut(row -> text.apply(row).isEmpty() ? "" : "-");
     }
 
     public boolean hasFilter() {

@@ -23,6 +23,8 @@ public final class ColumnLayouts {
     private final ReadOnlyObjectWrapper<List<ColumnLayout>> columns;
     private final Set<String> withheld = new HashSet<>();
     private List<ColumnLayout> wanted = List.of();
+    private String advanced = "";
+    private int advancedTo;
 
     ColumnLayouts(List<Column<?>> all) {
         for (Column<?> c : all) {
@@ -102,16 +104,38 @@ public final class ColumnLayouts {
         want(next);
     }
 
-    /// Moves a column by one position among the visible ones.
+    /// Lets a column be drawn at an earlier place. Neither the stored order nor an export follows that.
+    ///
+    /// @param place among all columns, including hidden ones
+    void advance(String id, int place) {
+        advanced = id;
+        advancedTo = place;
+    }
+
+    /// Returns all columns in the order on the screen. An order that the user has chosen stays.
+    List<ColumnLayout> drawn() {
+        List<ColumnLayout> all = new ArrayList<>(columns.get());
+        int place = all.stream().map(ColumnLayout::id).toList().indexOf(advanced);
+        if (place > advancedTo && !reordered()) {
+            all.add(advancedTo, all.remove(place));
+        }
+        return all;
+    }
+
+    private boolean reordered() {
+        List<String> shown = shownIds(columns.get());
+        return !shown.equals(usual.keySet().stream().filter(shown::contains).toList());
+    }
+
+    private static List<String> shownIds(List<ColumnLayout> layouts) {
+        return layouts.stream().filter(ColumnLayout::shown).map(ColumnLayout::id).toList();
+    }
+
+    /// Moves a column by one position among the visible ones, as they are drawn.
     ///
     /// @param step -1 or 1
     public void move(String id, int step) {
-        List<String> shown =
-                new ArrayList<>(
-                        columns.get().stream()
-                                .filter(ColumnLayout::shown)
-                                .map(ColumnLayout::id)
-                                .toList());
+        List<String> shown = new ArrayList<>(shownIds(drawn()));
         int place = shown.indexOf(id);
         if (place >= 0 && place + step >= 0 && place + step < shown.size()) {
             shown.add(place + step, shown.remove(place));

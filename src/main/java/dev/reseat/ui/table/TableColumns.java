@@ -5,9 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.ToDoubleFunction;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
-import javafx.animation.PauseTransition;
 import javafx.beans.value.ObservableValue;
 import javafx.collections.ListChangeListener;
 import javafx.css.PseudoClass;
@@ -16,7 +16,6 @@ import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableColumnBase;
 import javafx.scene.control.TableView;
 import javafx.util.Callback;
-import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 
 /// Synchronizes a table's columns with their model. Dragging a header moves a column, and dragging its edge resizes it.
@@ -32,6 +31,9 @@ public final class TableColumns<R extends Row> {
     static final PseudoClass TALL = PseudoClass.getPseudoClass("tall");
 
     private static final double SCROLL_BAR = 12;
+
+    /// A column counts as in sight with this part of its width, because the rest is mostly padding.
+    private static final double READABLE = 0.85;
 
     /// A name with more letters would push most other columns out of sight.
     private static final int LONG_NAME = 32;
@@ -49,7 +51,7 @@ public final class TableColumns<R extends Row> {
     private boolean tall;
     private double scale = 1;
     private boolean applying;
-    private boolean scaled;
+    private boolean outdated;
 
     /// @param letters see [TableQuery]
     public TableColumns(
@@ -67,15 +69,15 @@ public final class TableColumns<R extends Row> {
                 .addListener((_, _, pressed) -> {
                     if (!pressed) {
                         fit();
+                        applyAtNextLayout();
                     }
                 });
         // a wider table may have room for whole texts in one line
-        table.widthProperty().addListener((_, _, _) -> scaled = true);
+        table.widthProperty().addListener((_, _, _) -> outdated = true);
         table.fixedCellSizeProperty()
                 .addListener((_, _, height) -> {
                     scale = height.doubleValue() / rowHeight(table);
-                    scaled = true;
-                    table.requestLayout();
+                    applyAtNextLayout();
                 });
     }
 
@@ -101,11 +103,16 @@ public final class TableColumns<R extends Row> {
                 });
     }
 
-    /// Applies a new text size or table width. This waits for the next layout, because columns must not change while styles are applied. A theme
-    /// change also sets the toolkit's own font for a moment.
+    private void applyAtNextLayout() {
+        outdated = true;
+        table.requestLayout();
+    }
+
+    /// Applies a new text size, table width or drag. This waits for the next layout, because columns must not change while styles are
+    /// applied. A theme change also sets the toolkit's own font for a moment.
     public void beforeLayout() {
-        if (scaled) {
-            scaled = false;
+        if (outdated) {
+            outdated = false;
             apply();
         }
     }
@@ -122,7 +129,11 @@ public final class TableColumns<R extends Row> {
         boolean second = narrow && tooNarrow(DistinctLetters::most);
         ToIntFunction<DistinctLetters> seen =
                 narrow && !second ? asMuchAsFits() : DistinctLetters::all;
-        for (ColumnLayout layout : layouts.columnsProperty().get()) {
+        // a new order would end the user's drag of an edge
+        if (!table.isPressed()) {
+            keepInSight(layout -> width(layout, seen, second) * scale);
+        }
+        for (ColumnLayout layout : layouts.drawn()) {
             TableColumn<R, R> column = columns.get(layout.id());
             if (column != null) {
                 column.setMinWidth(ColumnLayouts.NARROWEST * scale);
@@ -141,6 +152,35 @@ public final class TableColumns<R extends Row> {
             table.refresh();
         }
         fit();
+    }
+
+    /// Advances the column that has to stay in sight to the last place where it can be read.
+    private void keepInSight(ToDoubleFunction<ColumnLayout> width) {
+        List<ColumnLayout> all = layouts.columnsProperty().get();
+        for (ColumnLayout layout : shown().filter(this::staysInSight).toList()) {
+            int place = all.indexOf(layout);
+            boolean empty =
+                    letters.getValue().getOrDefault(layout.id(), DistinctLetters.NONE).all() == 0;
+            if (!empty && table.getWidth() > 0) {
+                double room =
+                        table.getWidth() - reserved() - READABLE * width.applyAsDouble(layout);
+                while (place > 0
+                        && all.stream()
+                                        .limit(place)
+                                        .filter(ColumnLayout::shown)
+                                        .mapToDouble(width)
+                                        .sum()
+                                > room) {
+                    place--;
+                }
+            }
+            layouts.advance(layout.id(), place);
+        }
+    }
+
+    private boolean staysInSight(ColumnLayout layout) {
+        TableColumn<R, R> column = columns.get(layout.id());
+        return column != null && column.getUserData() instanceof Column<?> c && c.look().inSight();
     }
 
     /// Returns the width with room for a column's texts. One that the user has chosen stays.
@@ -181,9 +221,11 @@ public final class TableColumns<R extends Row> {
     }
 
     private double needed(ToIntFunction<DistinctLetters> seen) {
-        return SCROLL_BAR
-                + fixed.stream().mapToDouble(TableColumn::getPrefWidth).sum()
-                + shown().mapToDouble(l -> width(l, seen, false) * scale).sum();
+        return reserved() + shown().mapToDouble(l -> width(l, seen, false) * scale).sum();
+    }
+
+    private double reserved() {
+        return SCROLL_BAR + fixed.stream().mapToDouble(TableColumn::getPrefWidth).sum();
     }
 
     private Stream<ColumnLayout> shown() {
@@ -193,17 +235,15 @@ public final class TableColumns<R extends Row> {
     /// Stores the new order after the user has dragged a column.
     private void moved() {
         if (!applying) {
+            // the list must not change again while it notifies its listeners
+            applying = true;
             layouts.order(
                     table.getColumns().stream()
                             .map(TableColumns::id)
                             .filter(Objects::nonNull)
                             .toList());
-            if (!fixed.equals(table.getColumns().subList(0, fixed.size()))) {
-                // the list must not change again while it notifies its listeners
-                PauseTransition soon = new PauseTransition(Duration.ONE);
-                soon.setOnFinished(_ -> apply());
-                soon.play();
-            }
+            applying = false;
+            applyAtNextLayout();
         }
     }
 

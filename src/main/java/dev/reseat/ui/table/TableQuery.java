@@ -47,6 +47,9 @@ record TableQuery<R extends Row>(
         }
 
         private static <R> DistinctLetters letters(List<R> rows, Column<R> column) {
+            if (rows.isEmpty() && column.look().inSight()) {
+                return DistinctLetters.NONE;
+            }
             return DistinctLetters.of(
                     rows.stream().map(Objects.requireNonNull(column.whole())).toList());
         }

@@ -143,9 +143,10 @@ class TableJourneyTest {
         robot.interact(() -> model.mounts().table().columns().order(List.of("state", "path")));
         until(() -> shownColumns().equals(List.of("", "State", "Path", "Running", "After reload")));
         menu("mounts-columns", KeyCode.UP, KeyCode.ENTER);
+        // In this window, State would be out of sight in the last place.
         until(() ->
                 shownColumns()
-                        .equals(List.of("", "Path", "Plugin", "Running", "After reload", "State")));
+                        .equals(List.of("", "Path", "Plugin", "Running", "State", "After reload")));
     }
 
     private List<String> shownColumns() {
