@@ -260,14 +260,14 @@ record NextCommands(
     }
 
     /// Returns the command that helps with a manual step.
-    /// A reload in another namespace has no plan yet, so its command lacks `--yes`.
+    /// A reload by hand has no plan yet, so its command lacks `--yes`.
     private String command(ManualStep act) {
-        if (act.elsewhere().isEmpty()) {
+        if (act.reloads().isEmpty()) {
             return act.command();
         }
         ShellCommand reload = call.command("reload");
-        act.elsewhere().forEach(m -> reload.option("--mount", m.path()));
-        aimAt.accept(reload, act.elsewhere().getFirst().namespace());
+        act.reloads().forEach(m -> reload.option("--mount", m.path()));
+        aimAt.accept(reload, act.reloads().getFirst().namespace());
         detour.ifPresent(way -> way.apply(reload));
         return reload.text();
     }

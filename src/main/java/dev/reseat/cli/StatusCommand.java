@@ -1,5 +1,6 @@
 package dev.reseat.cli;
 
+import dev.reseat.vault.snapshot.AwaitedRestart;
 import dev.reseat.cli.Output.Tone;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.session.ExitCode;
@@ -63,7 +64,8 @@ final class StatusCommand extends Subcommand {
         }
         causes(now).forEach(out::note);
         new FailureReport(call, where, session.connection(), now).print();
-        health.gaps().forEach(out::note);
+        AwaitedRestart.sentence(now.snapshot().external().rows().stream().filter(row -> !row.cannotSave()), now.snapshot().namespace()).ifPresent(out::note);
+health.gaps().forEach(out::note);
         NextCommands.printAll(call, where, session, now, _ -> true);
         boolean elsewhere = new NamespaceReport(call, where, session.connection()).print(now);
         health.writeWarning().ifPresent(warning -> out.say(Tone.WARNING, warning));

@@ -396,6 +396,16 @@ public final class HttpCluster implements Cluster {
     }
 
     @Override
+    public void recallReload(MountLocation mount, Instant ended) {
+        revived.recallReload(mount, ended);
+    }
+
+    @Override
+    public boolean awaitsRestart(NodeAddress node, MountPath mount) {
+        return revived.awaitsRestart(node, new MountLocation(namespace(), mount)).isPresent();
+    }
+
+    @Override
     public TestResult test(NodeAddress node, TestRead read) {
         return new TestReadSender(connection.client(), connection.namespace()).read(node, read);
     }

@@ -157,6 +157,8 @@ public record Check(
         TAINTED,
         CANNOT_SAVE,
         MAY_NOT_SAVE,
+/// A mount couldn't save, and its server doesn't show whether it has restarted since.
+AWAITS_RESTART,
         BUILTINS_RESTART,
         CONNECTIONS_REOPEN,
         TEST_READS,
@@ -261,7 +263,7 @@ public record Check(
         return code == Code.NEEDS_FILE
                 || code == Code.ABSENT_NODES
                 || code == Code.STARTS_LATER
-                || code == Code.FILE_UNCHECKED;
+                || code == Code.FILE_UNCHECKED || (code == Code.AWAITS_RESTART && level == Level.WARNING);
     }
 
     /// Returns true if this plan makes harm likelier or worse. The level alone doesn't tell: some warnings hold for every plan on a

@@ -31,6 +31,7 @@ import dev.reseat.vault.snapshot.FailedReload;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -238,23 +239,30 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
             return;
         }
         try {
-            memory(on.site()).runs().stream()
-                    .filter(run -> on.reaches(run.plan()))
-                    .forEach(run -> recallUnsaved(run, on.cluster()));
+            recallUnsaved(memory(on.site()), on);
         } catch (JournalException e) {
             LOG.log(System.Logger.Level.WARNING, "the journal could not be asked", e);
         }
     }
 
-    private static void recallUnsaved(ReloadRun run, Cluster cluster) {
-        run.placedCells()
-                .filter(p -> run.cannotSave(p.place()))
-                .forEach(p ->
-                        cluster.recallUnsaved(
-                                p.node().asked(),
-                                p.mount().path(),
-                                p.mount().accessor(),
-                                run.plan().origin().madeAt()));
+    /// Only a run that revives a mount dates the finding anew. The others repeat what was remembered.
+    private static void recallUnsaved(Ledger memory, Connection on) {
+        Cluster cluster = on.cluster();
+        memory.goodReloads().forEach(cluster::recallReload);
+        Set<List<Object>> recalled = new HashSet<>();
+        for (ReloadRun run : memory.runs().stream().filter(r -> on.reaches(r.plan())).toList()) {
+            for (ReloadRun.Placed p :
+                    run.placedCells().filter(c -> run.cannotSave(c.place())).toList()) {
+                if (recalled.add(List.of(p.node().asked(), p.mount().path()))
+                        || p.cell().hadNoBackend()) {
+                    cluster.recallUnsaved(
+                            p.node().asked(),
+                            p.mount().path(),
+                            p.mount().accessor(),
+                            run.plan().origin().madeAt());
+                }
+            }
+        }
     }
 
     /// Lets a tour follow every run too.
@@ -265,8 +273,16 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     @Override
     public StartResult start(
             Connection on, ReloadPlan plan, SecretValues secrets, Consumer<Progress> publish) {
+        // Before the window learns of the end, because it then reads the cluster.
+        Consumer<Progress> recall =
+                progress -> {
+                    if (plan.traits().hazards().revivedCannotSave()
+                            && progress.run().verdict().isPresent()) {
+                        recallUnsaved(Ledger.of(progress.run()), on);
+                    }
+                };
         try {
-            return begin(on.cluster(), plan, secrets, publish);
+            return begin(on.cluster(), plan, secrets, recall.andThen(publish));
         } catch (JournalException e) {
             LOG.log(System.Logger.Level.ERROR, "a run could not be recorded", e);
             return new Refusal(

@@ -91,6 +91,8 @@ final class StandingFailures {
                             known.writing());
             return;
         }
+        // A command may have sent them while this window is open.
+        memory.goodReloads().forEach(connection.cluster()::recallReload);
         List<FailedReload> standing = new ArrayList<>();
         List<FailedReload> old = new ArrayList<>();
         List<FailedReload> past = new ArrayList<>(memory.past());

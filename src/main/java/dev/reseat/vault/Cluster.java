@@ -196,11 +196,18 @@ public interface Cluster extends AutoCloseable {
     /// Reads a node's own `sys/leader`, which needs no token. Unreadable only if asking again may help.
     Part<RaftPosition> readRaftPosition(NodeAddress node);
 
-    /// Tells it of a mount that couldn't save in an earlier session ([Probe.CannotSave]), because no server does. Probes report that
+    /// Tells it of a mount that couldn't save after a run ([Probe.CannotSave]), because no server does. Probes report that
     /// as long as the same node is active.
     ///
     /// @param then a time at which the node was active, by this computer's clock
     void recallUnsaved(NodeAddress node, MountPath mount, String accessor, Instant then);
+
+    /// Tells it of a good reload. On a server without high availability, probes then stop reporting an older [Probe.CannotSave].
+    void recallReload(MountLocation mount, Instant ended);
+
+    /// Returns true if a mount couldn't save, and its server has answered that it has no high availability. Such a server shows no
+    /// restart, so the mount may be cured. Asks nobody.
+    boolean awaitsRestart(NodeAddress node, MountPath mount);
 
     /// Sends the read that the user named for a mount to one node. Repeated like a probe. Returns no value of the answer.
     TestResult test(NodeAddress node, TestRead read);

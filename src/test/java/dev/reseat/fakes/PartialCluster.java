@@ -21,6 +21,7 @@ import dev.reseat.vault.answer.ServerTime;
 import dev.reseat.vault.answer.TestResult;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginProgram;
 import dev.reseat.vault.plugins.PluginType;
@@ -303,6 +304,14 @@ abstract class PartialCluster implements Cluster {
     @Override
     public void recallUnsaved(NodeAddress node, MountPath mount, String accessor, Instant then) {
         unsaved.add(mount + " at " + node);
+    }
+
+    @Override
+    public void recallReload(MountLocation mount, Instant ended) {}
+
+    @Override
+    public boolean awaitsRestart(NodeAddress node, MountPath mount) {
+        return false;
     }
 
     /// Lists the mounts that couldn't save in an earlier session.

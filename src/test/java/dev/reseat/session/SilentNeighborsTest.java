@@ -430,7 +430,7 @@ class SilentNeighborsTest {
 
     private List<MountLocation> elsewhere(ReloadRun run) {
         return next(run).beforeCheck().stream()
-                .flatMap(manual -> manual.elsewhere().stream())
+                .flatMap(manual -> manual.reloads().stream())
                 .toList();
     }
 

@@ -444,15 +444,22 @@ public final class ReadClient {
 
     /// Returns since when a node has been active. Empty if it isn't, or doesn't tell.
     public Optional<Instant> activeSince(NodeAddress node) {
+        return activeSince(ownLeader(node));
+    }
+
+    /// Takes that time from an answer of [#ownLeader].
+    public static Optional<Instant> activeSince(JsonNode leader) {
+        return Optional.ofNullable(ReadResponse.instant(leader.path("active_time").asString("")));
+    }
+
+    /// Reads a node's own `sys/leader`. Without an answer, all fields are missing.
+    public JsonNode ownLeader(NodeAddress node) {
         try {
-            JsonNode own =
-                    addresses.relays(node)
-                            ? leaderItself(node).orElse(MissingNode.getInstance())
-                            : leader(node).json();
-            String since = own.path("active_time").asString("");
-            return Optional.ofNullable(ReadResponse.instant(since));
+            return addresses.relays(node)
+                    ? leaderItself(node).orElse(MissingNode.getInstance())
+                    : leader(node).json();
         } catch (RequestFailedException _) {
-            return Optional.empty();
+            return MissingNode.getInstance();
         }
     }
 

@@ -65,7 +65,12 @@ final class MountProbes {
     }
 
     /// @param running null if it is as listed, or could not be read
-    record Found(@Nullable PluginBuild running, Probe probe) {}
+    /// @param awaitsRestart as in [Row]
+    record Found(@Nullable PluginBuild running, Probe probe, @Nullable Instant awaitsRestart) {
+        Found(@Nullable PluginBuild running, Probe probe) {
+            this(running, probe, null);
+        }
+    }
 
     private record Place(NodeAddress node, MountLocation mount) {
         static Place of(Row row) {
@@ -178,10 +183,11 @@ final class MountProbes {
         PluginBuild running = found.running();
         Row now =
                 switch (found.probe()) {
-                    case Probe.Serves _ -> row.withDown("");
+                    case Probe.Serves _ -> row.withDown("").awaitingRestart(found.awaitsRestart());
                     case Probe.Down d ->
                             row.withDown(d.words().isEmpty() ? "status " + d.status() : d.words());
-                    case Probe.CannotSave _ -> row.withCannotSave();
+                    case Probe.CannotSave _ ->
+                            row.withCannotSave().awaitingRestart(found.awaitsRestart());
                     case Probe.CannotTell _ when !before.down().isEmpty() || before.cannotSave() ->
                             before;
                     // A server's text may end with a period, and a clause has none.

@@ -7,22 +7,32 @@ import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.traits.ServerTraits;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
 
 /// Remembers mounts without a backend. If a reload revives one, its server can't write for it until another node is active,
 /// also after further reloads, and no answer shows that (Vault, and OpenBao up to 2.6). Thread-safe.
+///
+/// @param reloaded the end of each mount's newest good reload
+/// @param withoutHa the servers that have answered that they have no high availability. They show no restart.
 public record RevivedMounts(
         ReadClient client,
         Supplier<ServerTraits> traits,
         InstantSource clock,
-        Map<Place, Seen> seen) {
+        Map<Place, Seen> seen,
+        Map<MountLocation, Instant> reloaded,
+        Set<NodeAddress> withoutHa) {
     record Place(NodeAddress node, MountLocation mount) {}
 
     /// A mount that was found unable to save.
@@ -30,30 +40,59 @@ public record RevivedMounts(
         /// Tells a mount from a later one at its path. Empty if unknown.
         String accessor();
 
-        /// Found by a probe, while the node had been active since that time by its own clock.
-        record InTerm(Instant activeSince, String accessor) implements Seen {}
+        /// The time of the finding, by this computer's clock.
+        Instant at();
 
-        /// Found by an earlier run, at a time by this computer's clock.
+        /// Found by a probe, while the node had been active since that time by its own clock.
+        record InTerm(Instant activeSince, Instant at, String accessor) implements Seen {}
+
+        /// Found by an earlier run.
         record InJournal(Instant at, String accessor) implements Seen {}
     }
 
     public RevivedMounts(ReadClient client, Supplier<ServerTraits> traits, InstantSource clock) {
-        this(client, traits, clock, new ConcurrentHashMap<>());
+        this(
+                client,
+                traits,
+                clock,
+                new ConcurrentHashMap<>(),
+                new ConcurrentHashMap<>(),
+                ConcurrentHashMap.newKeySet());
     }
 
     /// Returns a view of the same data whose probes have another time limit.
     public RevivedMounts within(Duration limit) {
-        return new RevivedMounts(client.probingWithin(limit), traits, clock, seen);
+        return new RevivedMounts(
+                client.probingWithin(limit), traits, clock, seen, reloaded, withoutHa);
     }
 
     /// Returns a view of the same data with [ReadClient#repeatingProbes()].
     RevivedMounts repeating() {
-        return new RevivedMounts(client.repeatingProbes(), traits, clock, seen);
+        return new RevivedMounts(
+                client.repeatingProbes(), traits, clock, seen, reloaded, withoutHa);
     }
 
-    /// Adds what an earlier session found out.
+    /// Adds what a run has found out. It replaces an older run's finding, which a restart may have ended.
     public void recall(NodeAddress node, MountLocation mount, String accessor, Instant then) {
-        seen.putIfAbsent(new Place(node, mount), new Seen.InJournal(then, accessor));
+        seen.merge(
+                new Place(node, mount),
+                new Seen.InJournal(then, accessor),
+                (known, added) ->
+                        known instanceof Seen.InJournal && then.isAfter(known.at())
+                                ? added
+                                : known);
+    }
+
+    public void recallReload(MountLocation mount, Instant ended) {
+        reloaded.merge(mount, ended, BinaryOperator.maxBy(Comparator.naturalOrder()));
+    }
+
+    /// Returns when a mount was found without a backend, if its server shows no restart. Asks nobody.
+    public Optional<Instant> awaitsRestart(NodeAddress node, MountLocation mount) {
+        if (!withoutHa.contains(node)) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(seen.get(new Place(node, mount))).map(Seen::at);
     }
 
     /// Probes a mount. Corrects the result for a mount that was revived since its node became active.
@@ -68,11 +107,13 @@ public record RevivedMounts(
         Place place = new Place(node, mount);
         Seen before = seen.get(place);
         if (probe instanceof Probe.Down d && d.noBackend()) {
-            client.activeSince(node)
-                    .ifPresent(
-                            since -> seen.put(place, new Seen.InTerm(since, accessor(at, place))));
+            activeSince(node)
+                    .ifPresent(since ->
+                            seen.put(
+                                    place,
+                                    new Seen.InTerm(since, clock.instant(), accessor(at, place))));
         } else if (probe instanceof Probe.Serves && before != null) {
-            Optional<Instant> since = client.activeSince(node);
+            Optional<Instant> since = activeSince(node);
             String accessor = accessor(at, place);
             boolean same =
                     accessor.isEmpty()
@@ -83,11 +124,29 @@ public record RevivedMounts(
                     since.filter(s -> isLaterTerm(s, before, node)).isPresent()
                             || (ownAddress && isStandby(node));
             if (same && !ended) {
-                return new Probe.CannotSave();
+                return isOnlyNote(place, before) ? probe : new Probe.CannotSave();
             }
             seen.remove(place);
         }
         return probe;
+    }
+
+    /// Also notes whether the server has high availability. A failed request leaves that as it was.
+    private Optional<Instant> activeSince(NodeAddress node) {
+        JsonNode leader = client.ownLeader(node);
+        if (leader.path("ha_enabled").asBoolean(!withoutHa.contains(node))) {
+            withoutHa.remove(node);
+        } else {
+            withoutHa.add(node);
+        }
+        return ReadClient.activeSince(leader);
+    }
+
+    /// Where no answer shows a restart, a later good reload or a day stands in for it.
+    private boolean isOnlyNote(Place place, Seen found) {
+        return withoutHa.contains(place.node())
+                && (reloaded.getOrDefault(place.mount(), Instant.MIN).isAfter(found.at())
+                        || !found.at().plus(FailedReload.RECENT).isAfter(clock.instant()));
     }
 
     private boolean isLaterTerm(Instant activeSince, Seen before, NodeAddress node) {

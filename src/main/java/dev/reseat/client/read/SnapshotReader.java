@@ -303,7 +303,8 @@ public record SnapshotReader(
                         new MountProbes.Found(
                                 earlier.isPresent() ? running(row) : null,
                                 new BalancedProbe(connection, nodes, revived)
-                                        .probeForSnapshot(row.node(), row.mount()));
+                                        .probeForSnapshot(row.node(), row.mount()),
+                                revived.awaitsRestart(row.node(), row.mount()).orElse(null));
         return new Part.Known<>(
                 caches.probes().check(listed, again, connection.client().pace()::queuedHere, probe),
                 clock.instant());

@@ -40,6 +40,7 @@ public final class Ledger {
 
     private final LeftSet leftSet = new LeftSet();
     private final Migrations migrations = new Migrations();
+    private final UnsavedMounts unsaved = new UnsavedMounts();
     private final List<ReloadRun> runs = new ArrayList<>();
     private final List<Outline> unreadable = new ArrayList<>();
 
@@ -76,6 +77,7 @@ public final class Ledger {
         results.rejected().forEach(f -> at(past, f.mount()).add(f));
         leftSet.add(run);
         migrations.add(run, results);
+        unsaved.add(run, results);
         runs.add(run);
     }
 
@@ -127,6 +129,7 @@ public final class Ledger {
 
     private boolean waitsFor(MountLocation mount, String version) {
         return migrations.waitsFor(mount, version)
+                || unsaved.waitsFor(mount)
                 || !open.getOrDefault(mount, List.of()).isEmpty()
                 || past.getOrDefault(mount, List.of()).stream()
                         .anyMatch(f -> version.isEmpty() || f.tried().version().equals(version));
@@ -170,6 +173,11 @@ public final class Ledger {
     /// @return for each the nodes on which a reload has followed
     public Map<MountLocation, Set<String>> revivedSince(Instant since) {
         return migrations.revivedSince(since);
+    }
+
+    /// Returns the end of each mount's newest good reload among these runs, on servers where a revived mount can't save.
+    public Map<MountLocation, Instant> goodReloads() {
+        return unsaved.reloaded();
     }
 
     /// Returns the runs that were read: those with trouble, and some good ones.

@@ -13,7 +13,7 @@ import java.util.Optional;
 /// @param lacking the nodes that need a program; empty if the step is about something else
 /// @param program the registered build to copy, if it is a single one with a sha256
 /// @param command a shell command that helps; may be empty
-/// @param elsewhere the mounts of one other namespace that need a reload
+/// @param reloads the mounts of one namespace that the user is to reload
 /// @param nodes those to restart, or on which a cause is to be removed; empty if it names none
 public record ManualStep(
         Kind kind,
@@ -21,7 +21,7 @@ public record ManualStep(
         List<String> lacking,
         Optional<PluginBuild> program,
         String command,
-        List<MountLocation> elsewhere,
+        List<MountLocation> reloads,
         List<String> nodes) {
     public enum Kind {
         REMOVE_CAUSE,
@@ -36,7 +36,7 @@ public record ManualStep(
         /// Gets a new token, because the server refuses the old one.
         SIGN_IN,
         RESTART_SERVER,
-        /// Follows a restart of standbys that no step of Reseat follows.
+        /// Follows a restart that no step of Reseat follows.
         RELOAD_ALL_NODES,
         /// Keeps clients from writing to mounts that are down on a standby.
         PAUSE_WRITES,
@@ -50,7 +50,7 @@ public record ManualStep(
 
     public ManualStep {
         lacking = List.copyOf(lacking);
-        elsewhere = List.copyOf(elsewhere);
+        reloads = List.copyOf(reloads);
         nodes = List.copyOf(nodes);
     }
 
@@ -73,7 +73,7 @@ public record ManualStep(
 
     /// Returns a copy that names nodes.
     public ManualStep on(List<String> names) {
-        return new ManualStep(kind, text, lacking, program, command, elsewhere, names);
+        return new ManualStep(kind, text, lacking, program, command, reloads, names);
     }
 
     /// Lists the comparisons of sums that a plan asks for.

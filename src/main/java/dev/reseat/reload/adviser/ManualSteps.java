@@ -20,6 +20,7 @@ import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Databases;
+import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.MissedVersion;
 import dev.reseat.vault.snapshot.NextStart;
@@ -184,7 +185,37 @@ record ManualSteps(Situation s) {
     }
 
     /// Names the remedy for mounts that can't save, if no other node can take over.
-    ManualStep restart(List<MountPath> mounts) {
+    List<ManualStep> restart(List<MountPath> mounts) {
+        Set<MountPath> paths = Set.copyOf(mounts);
+        List<MountLocation> unseen =
+                s.now().snapshot().external().rows().stream()
+                        .filter(row -> row.cannotSave() && row.awaitsRestart() != null)
+                        .map(ExternalMounts.Row::mount)
+                        .filter(m -> m.namespace().equals(s.here()) && paths.contains(m.path()))
+                        .sorted()
+                        .toList();
+        if (unseen.isEmpty()) {
+            return List.of(restartServer(mounts));
+        }
+        // No step of Reseat, because a job that took it without the restart would only end the
+        // alarm.
+        String text =
+                "Then reload %s, because this server doesn’t show that it has restarted."
+                        .formatted(
+                                Plurals.some(unseen.stream().map(m -> m.path().value()).toList()));
+        return List.of(
+                restartServer(mounts),
+                new ManualStep(
+                        Kind.RELOAD_ALL_NODES,
+                        text,
+                        List.of(),
+                        Optional.empty(),
+                        "",
+                        unseen,
+                        List.of()));
+    }
+
+    private ManualStep restartServer(List<MountPath> mounts) {
         FailoverCandidates others = new FailoverCandidates(s.now().snapshot());
         return new ManualStep(
                         others.alone() ? Kind.RESTART_SERVER : Kind.REMOVE_OBSTACLE,

@@ -183,7 +183,7 @@ final class Objections {
         }
         if (step instanceof NextStep stuck
                 && stops.stream().anyMatch(c -> c.code() == Check.Code.NO_SUCCESSOR)) {
-            return List.of(manualSteps.restart(stuck.mounts()));
+            return manualSteps.restart(stuck.mounts());
         }
         List<ManualStep> cure = new ArrayList<>();
         if (plan.says(Check.Code.NEIGHBOR_CANNOT_START)) {

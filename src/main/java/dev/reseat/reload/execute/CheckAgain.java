@@ -427,7 +427,9 @@ public final class CheckAgain {
             forget(here, node.name());
             return new Probe.CannotTell(NodeReader.NO_MOUNT);
         }
-        Probe probe = probe(cluster, here, node.name(), node.asked());
+        Probe probe =
+                NodeReader.forCell(
+                        probe(cluster, here, node.name(), node.asked()), run, place, cluster);
         if (open) {
             recorder.record((n, at) -> new ReloadEvent.Probed(n, at, place, probe, 0));
         }

@@ -210,6 +210,25 @@ final class NodeReader {
                 && !d.silent();
     }
 
+    /// Keeps a remembered *can't save* from failing a later run, if the server shows no restart. It stays for a mount that this run may
+    /// have revived.
+    static Probe forCell(Probe probe, ReloadRun run, CellRef place, Cluster cluster) {
+        if (!(probe instanceof Probe.CannotSave)
+                || !cluster.awaitsRestart(
+                        run.nodes().get(place.node()).asked(),
+                        run.plan().mounts().get(place.mount()).path())) {
+            return probe;
+        }
+        boolean hadBackend =
+                switch (run.cells().at(place).probeBefore()) {
+                    case null -> !run.touched(place);
+                    case Probe.Serves _, Probe.CannotSave _ -> true;
+                    case Probe.Down down -> !down.noBackend();
+                    case Probe.CannotTell _ -> false;
+                };
+        return hadBackend ? new Probe.Serves() : probe;
+    }
+
     /// Probes a mount, unless the node was silent in this round or too many mounts hang.
     ///
     /// @return false if that told nothing about the mount
@@ -218,7 +237,12 @@ final class NodeReader {
             return false;
         }
         Readings.Timed<Probe> sent = readings.ask(probeQuestion(mount));
-        Probe probe = hangBudget.spend(sent.answer());
+        Probe probe =
+                forCell(
+                        hangBudget.spend(sent.answer()),
+                        recorder.run(),
+                        new CellRef(mount, node),
+                        readings.cluster());
         long took = sent.took().toMillis();
         if (probe instanceof Probe.Serves) {
             answers.add(took);

@@ -1,5 +1,6 @@
 package dev.reseat.reload.plan;
 
+import dev.reseat.vault.snapshot.AwaitedRestart;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.ExpectedBuild;
@@ -60,7 +61,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
         if (plan.mounts().stream().anyMatch(PlannedMount::external)) {
             failures();
             tainted();
-            cannotSave();
+            cannotSave(); awaitedRestart();
         }
         builtins();
     }
@@ -170,7 +171,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
         String cure = new FailoverCandidates(snapshot()).cure();
         TreeSet<String> stuck = new TreeSet<>();
         for (ExternalMounts.Row row : snapshot().external().rows()) {
-            if ((row.cannotSave() || row.down().contains("backend is nil")) && planned(row)) {
+            if (row.awaitsRestart() == null && (row.cannotSave() || row.down().contains("backend is nil")) && planned(row)) {
                 stuck.add(row.mount().path().value());
             }
         }
@@ -206,7 +207,15 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
         }
     }
 
-    private boolean planned(ExternalMounts.Row row) {
+    /// The run can't tell whether the user has restarted the server, so it ends well either way.
+private void awaitedRestart() {
+List<ExternalMounts.Row> rows = snapshot().external().rows().stream().filter(row -> row.awaitsRestart() != null && planned(row)).toList();
+AwaitedRestart.sentence(rows.stream(), snapshot().namespace()).ifPresent(text -> {
+if (rows.stream().anyMatch(ExternalMounts.Row::cannotSave)) { found.warn(RiskKind.CANNOT_SAVE, Code.AWAITS_RESTART, text); } else { found.note(Code.AWAITS_RESTART, text); }
+});
+}
+
+private boolean planned(ExternalMounts.Row row) {
         return row.mount().namespace().equals(plan.origin().namespace())
                 && plan.nodes().stream().anyMatch(n -> n.asked().equals(row.node()))
                 && plan.mounts().stream().anyMatch(m -> m.path().equals(row.mount().path()));

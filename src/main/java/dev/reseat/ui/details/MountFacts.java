@@ -14,6 +14,8 @@ import dev.reseat.vault.reasons.Reason;
 import dev.reseat.vault.reasons.Reasoning;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.AwaitedRestart;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.NodeReports;
 import dev.reseat.vault.snapshot.ProcessKey;
@@ -26,6 +28,7 @@ import java.util.Optional;
 /// @param reasoning why it runs its current build
 /// @param words the build that each node reports
 /// @param unlisted why the list of nodes is incomplete; empty if it is complete
+/// @param unsaved says that it may be unable to save; empty unless that is a note
 /// @param sharing other mounts of this namespace that may share its process
 /// @param upgrade the newer version that it can move to
 /// @param first true if no other mount has a more serious problem
@@ -37,6 +40,7 @@ record MountFacts(
         NodeReports words,
         Optional<MountState.Unanswered> unanswered,
         String unlisted,
+        String unsaved,
         List<MountPath> sharing,
         ConnectionFacts connections,
         AdvisedSteps advice,
@@ -62,6 +66,7 @@ record MountFacts(
                 words,
                 Optional.ofNullable(assessment.unanswered().get(assessed.location())),
                 MissingItem.unreadable(assessment.snapshot().nodes()).orElse(""),
+                unsaved(assessment.snapshot(), assessed),
                 sharing(assessment, assessed.mount()),
                 assessed.mount().plugin().equals("database") && !assessed.mount().path().isAuth()
                         ? ConnectionFacts.ofEngine(assessment.snapshot(), assessed.mount().path())
@@ -70,6 +75,16 @@ record MountFacts(
                 Reasoning.upgrade(assessment, assessed, words),
                 assessed.down() || assessment.down() == 0,
                 assessment.snapshot().traits());
+    }
+
+    private static String unsaved(ClusterSnapshot snapshot, Assessed assessed) {
+        return AwaitedRestart.sentence(
+                        snapshot.external().rows().stream()
+                                .filter(row ->
+                                        !row.cannotSave()
+                                                && row.mount().equals(assessed.location())),
+                        snapshot.namespace())
+                .orElse("");
     }
 
     /// Lists the other mounts of this namespace that may share the process of a mount.
@@ -96,7 +111,10 @@ record MountFacts(
         Card nodes = NodeReportsCard.of(this, panel);
         Card identity =
                 MountCards.identity(
-                        assessed, panel, upgrade.map(version -> panel.upgrade(path(), version)));
+                                assessed,
+                                panel,
+                                upgrade.map(version -> panel.upgrade(path(), version)))
+                        .with(TextLine.muted(unsaved));
         Card settings = MountCards.settings(assessed.mount());
         Card databases = connections.card(panel, true);
         return problem()

@@ -4,6 +4,7 @@ import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.PluginBuild;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -78,6 +79,8 @@ public record ExternalMounts(
     /// @param cannotSave true if it answers, but its server can't write for it. See `Probe.CannotSave`.
     /// @param unanswered why no probe shows whether it responds there, as a clause; empty if one does
     /// @param setTo the version that it is set to
+    /// @param awaitsRestart when it was found unable to save, if it answers and its server shows no restart. Without `cannotSave`, that
+    ///     is only a note.
     public record Row(
             NodeAddress node,
             MountLocation mount,
@@ -86,8 +89,21 @@ public record ExternalMounts(
             String down,
             boolean cannotSave,
             String unanswered,
-            String setTo) {
+            String setTo,
+            @Nullable Instant awaitsRestart) {
         private static final String UNPROBED = "no probe has been sent yet";
+
+        public Row(
+                NodeAddress node,
+                MountLocation mount,
+                String plugin,
+                PluginBuild running,
+                String down,
+                boolean cannotSave,
+                String unanswered,
+                String setTo) {
+            this(node, mount, plugin, running, down, cannotSave, unanswered, setTo, null);
+        }
 
         public Row(
                 NodeAddress node,
@@ -110,11 +126,21 @@ public record ExternalMounts(
         }
 
         public Row at(NodeAddress other) {
-            return new Row(other, mount, plugin, running, down, cannotSave, unanswered, setTo);
+            return new Row(
+                    other,
+                    mount,
+                    plugin,
+                    running,
+                    down,
+                    cannotSave,
+                    unanswered,
+                    setTo,
+                    awaitsRestart);
         }
 
         public Row withRunning(PluginBuild build) {
-            return new Row(node, mount, plugin, build, down, cannotSave, unanswered, setTo);
+            return new Row(
+                    node, mount, plugin, build, down, cannotSave, unanswered, setTo, awaitsRestart);
         }
 
         public Row withDown(String words) {
@@ -123,6 +149,11 @@ public record ExternalMounts(
 
         public Row withCannotSave() {
             return new Row(node, mount, plugin, running, "", true, "", setTo);
+        }
+
+        public Row awaitingRestart(@Nullable Instant since) {
+            return new Row(
+                    node, mount, plugin, running, down, cannotSave, unanswered, setTo, since);
         }
 
         public Row withUnanswered(String why) {

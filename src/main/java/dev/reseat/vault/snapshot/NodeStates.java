@@ -13,6 +13,7 @@ import dev.reseat.vault.snapshot.ExternalMounts.Host;
 import dev.reseat.vault.snapshot.ExternalMounts.Row;
 import dev.reseat.vault.snapshot.MountState.Unanswered;
 import dev.reseat.vault.traits.ServerTraits;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -175,6 +176,12 @@ final class NodeStates {
                             ? "any node"
                             : NodeReports.joined(names(down)),
                     down.getFirst().down());
+        }
+        for (Row row : reported) {
+            Instant since = row.awaitsRestart();
+            if (row.cannotSave() && since != null) {
+                return new MountState.CannotSave(AwaitedRestart.sentence("It", since));
+            }
         }
         if (reported.stream().anyMatch(r -> r.cannotSave() && !replicated(r))) {
             return new MountState.CannotSave(

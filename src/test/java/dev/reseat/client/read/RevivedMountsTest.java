@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -136,6 +137,38 @@ class RevivedMountsTest {
         assertEquals(new Probe.CannotSave(), probe(vault, 200, HELP));
         PlayedCluster.health(played.server(), true, Instant.parse("2026-12-23T15:20:00Z"));
         assertEquals(new Probe.CannotSave(), probe(vault, 200, HELP), "a standby's clock");
+    }
+
+    @Test
+    void theNewestRevivalCountsAlthoughARestartHasEndedAnOlderOne() {
+        Cluster vault = afterAnEarlierSession(0);
+        activeSince("2026-12-23T15:13:00Z");
+        vault.recallUnsaved(vault.entry(), DOCS, "docs_1", Instant.parse("2026-12-23T15:15:00Z"));
+        assertEquals(new Probe.CannotSave(), probe(vault, 200, HELP));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDayMakesItANoteOnlyWithoutHighAvailability(boolean ha) {
+        AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-12-23T15:20:00Z"));
+        Cluster vault =
+                played.cluster(
+                        Namespace.ROOT,
+                        TraitsTable.of(Product.VAULT_COMMUNITY, ServerVersion.of("2.0.1")),
+                        now::get);
+        played.answer(
+                "sys/leader",
+                "{\"ha_enabled\":%s,\"active_time\":\"0001-01-01T00:00:00Z\"}".formatted(ha));
+        probe(vault, 404, NIL);
+        now.set(Instant.parse("2026-12-24T15:19:00Z"));
+        assertEquals(new Probe.CannotSave(), probe(vault, 200, HELP));
+
+        now.set(Instant.parse("2026-12-24T15:20:00Z"));
+        Probe expected = ha ? new Probe.CannotSave() : new Probe.Serves();
+        assertEquals(expected, probe(vault, 200, HELP));
+        played.server().play("GET", "/v1/sys/leader", 500, "{\"errors\":[\"internal error\"]}");
+        assertEquals(expected, probe(vault, 200, HELP), "a failed request changes nothing");
+        assertEquals(!ha, vault.awaitsRestart(vault.entry(), DOCS));
     }
 
     @Test

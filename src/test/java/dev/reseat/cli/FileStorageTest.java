@@ -1,0 +1,146 @@
+package dev.reseat.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.cli.CommandUser.Result;
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.MemoryJournal;
+import dev.reseat.fakes.MemoryTemporaryMounts;
+import dev.reseat.real.fixtures.Operator;
+import dev.reseat.real.fixtures.WallClock;
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.SecretValues;
+import dev.reseat.reload.Verdict;
+import dev.reseat.session.Approval;
+import dev.reseat.session.JournaledRuns;
+import dev.reseat.session.Session;
+import dev.reseat.session.StartResult;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Route;
+import dev.reseat.vault.address.ServerAddress;
+import dev.reseat.vault.address.TlsSettings;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.signin.Environment;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A server without high availability shows no restart, so nothing tells when a revived mount can save again.
+class FileStorageTest {
+    private static final String RELOAD = "reload --plugin lab --yes";
+    private static final String UNLESS = "can’t save, unless you have restarted the server since";
+
+    @AutoClose private final FileStorageServer server = new FileStorageServer();
+    @TempDir private Path folder;
+
+    @BeforeEach
+    void start() throws IOException {
+        server.start();
+    }
+
+    private Result run(String line) {
+        return new CommandUser(folder).at(server.address(), server.token()).json(line);
+    }
+
+    @Test
+    void theAdvisedReloadMakesItANoteUntilTheNextRevival() {
+        Result revived = run(RELOAD).ends(3).says("can’t save anything");
+        assertEquals("CHECK", revived.text("/next/0/kind"));
+        assertEquals("RESTART_SERVER", revived.text("/next/0/before/0/kind"));
+        assertTrue(
+                revived.text("/next/0/before/1/command")
+                        .contains("reload --mount billing/ --mount crm/"));
+        assertEquals(List.of("CANNOT_SAVE"), run("status --check").ends(3).texts("/concerns"));
+
+        assertTrue(
+                run("reload --mount billing/ --yes")
+                        .ends(0)
+                        .text("/verdict/beside")
+                        .contains(UNLESS));
+        Result half = run("status --check").ends(3).says("billing/ " + UNLESS);
+        assertEquals("CANNOT_SAVE", half.text("/mounts/1/state"));
+        run("reload --plugin lab --to v1.1.0 --yes").ends(0);
+        run("status --check").ends(0).says("crm/ " + UNLESS);
+
+        server.withoutBackends = true;
+        run(RELOAD).ends(3);
+        run("status --check").ends(3);
+    }
+
+    @Test
+    void withoutThatAnswerALaterRunStillFails() {
+        run(RELOAD).ends(3);
+        server.leader = "";
+        run(RELOAD).ends(3).says("can’t save anything");
+        server.leader = FileStorageServer.AS_VAULT;
+        run("status --check").ends(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {FileStorageServer.AS_VAULT, FileStorageServer.AS_OPENBAO})
+    void anOpenConnectionFollowsItsOwnRuns(String leader) {
+        server.leader = leader;
+        NodeAddress address = new NodeAddress(server.address());
+        try (Operator user =
+                        Operator.at(
+                                new ServerAddress(
+                                        address,
+                                        Namespace.ROOT,
+                                        new TlsSettings(null, null),
+                                        false,
+                                        Route.USUAL),
+                                server.token());
+                JournaledRuns runs =
+                        new JournaledRuns(
+                                MemoryJournal::new,
+                                new WallClock(),
+                                Thread::startVirtualThread,
+                                new MemoryTemporaryMounts())) {
+            Session session =
+                    Session.open(
+                            Example.connection(user.cluster(), "one", Environment.STAGING, address),
+                            runs,
+                            InstantSource.system(),
+                            (_, _) -> Optional.empty());
+            runs.awaitConnected();
+
+            assertEquals(Verdict.Word.PARTIAL, reload(session, runs));
+            assertEquals(2, session.read().unsaved());
+            assertEquals(Verdict.Word.ACCEPTED, reload(session, runs));
+            assertEquals(0, session.read().unsaved());
+        }
+    }
+
+    private static Verdict.Word reload(Session session, JournaledRuns runs) {
+        ReloadChoice choice =
+                new ReloadChoice(
+                        new ReloadTarget.OfPlugin(PluginType.SECRET, "lab"),
+                        ReloadScope.LOCAL,
+                        Pace.CAREFUL);
+        StartResult started =
+                session.apply(
+                        Approval.of(session.plan(choice)), SecretValues.NONE, _ -> {}, () -> true);
+        runs.awaitAll();
+        session.connection().cluster().clearCaches();
+        return assertInstanceOf(StartResult.Begun.class, started)
+                .progress()
+                .run()
+                .verdict()
+                .orElseThrow()
+                .word();
+    }
+}
