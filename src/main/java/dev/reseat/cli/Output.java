@@ -94,6 +94,12 @@ final class Output {
         print(erased() + painted(Tone.PLAIN, text), true);
     }
 
+    /// Adds a remark like [#note], but prints it like [#say]. It holds on a healthy cluster, where a job expects no error output.
+    synchronized void quietNote(String text) {
+        notes.add(text);
+        say(text);
+    }
+
     /// Prints a warning, also after the end: then to standard error.
     synchronized void warn(String text) {
         if (ended.isPresent()) {

@@ -3,6 +3,7 @@ package dev.reseat.cli;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.ReloadTarget.Connections.Config;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.session.CheckedRun;
 import dev.reseat.session.ChoiceBuilder;
@@ -171,7 +172,7 @@ final class ReloadCommand extends Subcommand {
         if (plugin != null) {
             ReloadTarget.OfPlugin named = names.plugin(plugin, kind);
             if (named.type() == PluginType.DATABASE) {
-                return moveConnections(change, names, named);
+                return moveConnections(call, change, names, named);
             }
             boolean byName = version == null && pace == null;
             return reload(
@@ -272,6 +273,7 @@ final class ReloadCommand extends Subcommand {
         List<MountPath> found = change.chooseDue();
         Health health = new Health(now);
         health.gaps().forEach(call.output()::note);
+        new UnseenBuilds(call, now.snapshot()).print(c -> !found.contains(c.engine()));
         if (now.down() > 0) {
             call.output()
                     .note(
@@ -301,7 +303,7 @@ final class ReloadCommand extends Subcommand {
     }
 
     private int moveConnections(
-            ChangeWorkflow change, NameLookup names, ReloadTarget.OfPlugin named)
+            Invocation call, ChangeWorkflow change, NameLookup names, ReloadTarget.OfPlugin named)
             throws CommandFailure {
         if (version == null || shapesReload() || rehearse) {
             throw CommandFailure.usage(
@@ -314,6 +316,10 @@ final class ReloadCommand extends Subcommand {
                         names.connectionsOf(named),
                         names.pin(named),
                         change.now().failedConnections());
+        new UnseenBuilds(call, change.now().snapshot())
+                .print(c ->
+                        c.plugin().equals(named.name())
+                                && !move.connections().contains(new Config(c.engine(), c.name())));
         return move.connections().isEmpty()
                 ? change.nothing(
                         "No connection of %s uses another version than %s."

@@ -1,6 +1,5 @@
 package dev.reseat.cli;
 
-import dev.reseat.vault.snapshot.AwaitedRestart;
 import dev.reseat.cli.Output.Tone;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.session.ExitCode;
@@ -10,6 +9,7 @@ import dev.reseat.text.Plurals;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.AwaitedRestart;
 import dev.reseat.vault.snapshot.FailedReloads;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -64,8 +64,12 @@ final class StatusCommand extends Subcommand {
         }
         causes(now).forEach(out::note);
         new FailureReport(call, where, session.connection(), now).print();
-        AwaitedRestart.sentence(now.snapshot().external().rows().stream().filter(row -> !row.cannotSave()), now.snapshot().namespace()).ifPresent(out::note);
-health.gaps().forEach(out::note);
+        AwaitedRestart.sentence(
+                        now.snapshot().external().rows().stream().filter(row -> !row.cannotSave()),
+                        now.snapshot().namespace())
+                .ifPresent(out::quietNote);
+        health.gaps().forEach(out::note);
+        new UnseenBuilds(call, now.snapshot()).print(_ -> true);
         NextCommands.printAll(call, where, session, now, _ -> true);
         boolean elsewhere = new NamespaceReport(call, where, session.connection()).print(now);
         health.writeWarning().ifPresent(warning -> out.say(Tone.WARNING, warning));

@@ -157,8 +157,8 @@ public record Check(
         TAINTED,
         CANNOT_SAVE,
         MAY_NOT_SAVE,
-/// A mount couldn't save, and its server doesn't show whether it has restarted since.
-AWAITS_RESTART,
+        /// A mount couldn't save, and its server doesn't show whether it has restarted since.
+        AWAITS_RESTART,
         BUILTINS_RESTART,
         CONNECTIONS_REOPEN,
         TEST_READS,
@@ -202,6 +202,8 @@ AWAITS_RESTART,
         /// Reseat couldn't read whether a later version has the file of an earlier one.
         WAY_BACK_UNCHECKED,
         NO_WAY_BACK,
+        /// The plan returns to a lower version with a shared file. Says what to do about the higher one afterwards.
+        ABANDONED_VERSION,
         /// Somebody else has set a version since the run that this plan undoes.
         OVERWRITES_SETTING,
 
@@ -263,7 +265,8 @@ AWAITS_RESTART,
         return code == Code.NEEDS_FILE
                 || code == Code.ABSENT_NODES
                 || code == Code.STARTS_LATER
-                || code == Code.FILE_UNCHECKED || (code == Code.AWAITS_RESTART && level == Level.WARNING);
+                || code == Code.FILE_UNCHECKED
+                || (code == Code.AWAITS_RESTART && level == Level.WARNING);
     }
 
     /// Returns true if this plan makes harm likelier or worse. The level alone doesn't tell: some warnings hold for every plan on a

@@ -251,6 +251,27 @@ class CommandRunsTest {
     }
 
     @Test
+    void commandsSayThatTheyCannotSeeTheBuildOfAnExternalDatabasePlugin() {
+        CommandUser user = at(SimulatedServer.VAULT_2_0, BadDay.ALL_WELL);
+        for (String line :
+                List.of(
+                        "status",
+                        "reload --due --dry-run",
+                        "reload --plugin oracle-db --to v0.11.0 --yes")) {
+            List<String> said =
+                    user.run(line)
+                            .ends(0)
+                            .out()
+                            .lines()
+                            .filter(text -> text.contains("can’t see which binary"))
+                            .toList();
+            assertEquals(1, said.size(), line);
+            assertTrue(said.getFirst().contains("reload --mount db-ledger/"), said::toString);
+            assertFalse(said.getFirst().contains("database/"), "it has only builtin plugins");
+        }
+    }
+
+    @Test
     void aDatabasePluginMovesItsConnectionsAndBack() {
         CommandUser user = at(SimulatedServer.VAULT_2_0, BadDay.ALL_WELL);
         Result registered = register(user, "oracle-db", "v0.12.0");

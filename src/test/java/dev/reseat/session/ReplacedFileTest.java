@@ -20,6 +20,7 @@ import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.reload.adviser.NextSteps.Offer;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.session.Health.Concern;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Answer;
@@ -278,6 +279,33 @@ class ReplacedFileTest {
         assertEquals(List.of(), overrides(site.plan(back)));
         site.send(site.plan(back));
         assertEquals(List.of(), site.concerns());
+    }
+
+    @Test
+    void onlyAWayBackThatHasWorkedSaysToRemoveTheAbandonedVersion() throws Exception {
+        for (PluginBuild file : List.of(Plans.OLD, Plans.NEW)) {
+            AdvisedCluster vault = new AdvisedCluster(Example.VAULT_1_20, 1);
+            vault.cluster.putFile(Plans.NEW);
+            assertFalse(saysToRemove(vault.send(moveOfFirst(vault, Plans.NEW))));
+            vault.cluster.putFile(file);
+            assertEquals(
+                    file.equals(Plans.OLD),
+                    saysToRemove(vault.send(moveOfFirst(vault, Plans.OLD))));
+        }
+    }
+
+    @Test
+    void aVersionWithItsOwnFileMayStayInTheCatalog() throws Exception {
+        AdvisedCluster vault = new AdvisedCluster(Example.VAULT_1_20, 1);
+        vault.send(moveOfFirst(vault, Plans.NEW));
+        assertFalse(saysToRemove(vault.send(moveOfFirst(vault, Plans.OLD))));
+    }
+
+    private static boolean saysToRemove(ReloadRun run) {
+        return run.verdict()
+                .orElseThrow()
+                .beside()
+                .contains("from the catalog, once nothing in any namespace uses it");
     }
 
     @Test

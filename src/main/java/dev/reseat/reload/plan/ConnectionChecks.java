@@ -158,7 +158,7 @@ record ConnectionChecks(
         untested(plan.connections());
         standbys();
         snapshot.catalog().known().ifPresent(c -> new FileChecks(now, c, plan, found).add(false));
-        new WayBackChecks(now).unreadFiles(plan, found);
+        new WayBackChecks(now).addReturns(plan, found);
         if (!move.back()) {
             wayBack();
         }

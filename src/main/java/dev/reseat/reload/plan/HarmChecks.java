@@ -1,6 +1,5 @@
 package dev.reseat.reload.plan;
 
-import dev.reseat.vault.snapshot.AwaitedRestart;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.ExpectedBuild;
@@ -21,6 +20,7 @@ import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.AwaitedRestart;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.Capabilities.Right;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
@@ -43,7 +43,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
     void add() {
         what();
         wayBack();
-        new WayBackChecks(assessment).unreadFiles(plan, found);
+        new WayBackChecks(assessment).addReturns(plan, found);
     }
 
     private void what() {
@@ -61,7 +61,8 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
         if (plan.mounts().stream().anyMatch(PlannedMount::external)) {
             failures();
             tainted();
-            cannotSave(); awaitedRestart();
+            cannotSave();
+            awaitedRestart();
         }
         builtins();
     }
@@ -171,7 +172,9 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
         String cure = new FailoverCandidates(snapshot()).cure();
         TreeSet<String> stuck = new TreeSet<>();
         for (ExternalMounts.Row row : snapshot().external().rows()) {
-            if (row.awaitsRestart() == null && (row.cannotSave() || row.down().contains("backend is nil")) && planned(row)) {
+            if (row.awaitsRestart() == null
+                    && (row.cannotSave() || row.down().contains("backend is nil"))
+                    && planned(row)) {
                 stuck.add(row.mount().path().value());
             }
         }
@@ -208,14 +211,22 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
     }
 
     /// The run can't tell whether the user has restarted the server, so it ends well either way.
-private void awaitedRestart() {
-List<ExternalMounts.Row> rows = snapshot().external().rows().stream().filter(row -> row.awaitsRestart() != null && planned(row)).toList();
-AwaitedRestart.sentence(rows.stream(), snapshot().namespace()).ifPresent(text -> {
-if (rows.stream().anyMatch(ExternalMounts.Row::cannotSave)) { found.warn(RiskKind.CANNOT_SAVE, Code.AWAITS_RESTART, text); } else { found.note(Code.AWAITS_RESTART, text); }
-});
-}
+    private void awaitedRestart() {
+        List<ExternalMounts.Row> rows =
+                snapshot().external().rows().stream()
+                        .filter(row -> row.awaitsRestart() != null && planned(row))
+                        .toList();
+        AwaitedRestart.sentence(rows.stream(), snapshot().namespace())
+                .ifPresent(text -> {
+                    if (rows.stream().anyMatch(ExternalMounts.Row::cannotSave)) {
+                        found.warn(RiskKind.CANNOT_SAVE, Code.AWAITS_RESTART, text);
+                    } else {
+                        found.note(Code.AWAITS_RESTART, text);
+                    }
+                });
+    }
 
-private boolean planned(ExternalMounts.Row row) {
+    private boolean planned(ExternalMounts.Row row) {
         return row.mount().namespace().equals(plan.origin().namespace())
                 && plan.nodes().stream().anyMatch(n -> n.asked().equals(row.node()))
                 && plan.mounts().stream().anyMatch(m -> m.path().equals(row.mount().path()));

@@ -65,9 +65,36 @@ public final class WayBackChecks {
         return now.files().rival(row, other).isPresent() || now.files().doubt(row).isPresent();
     }
 
+    /// Checks the earlier versions that a plan starts again.
+    void addReturns(ReloadPlan plan, CheckList found) {
+        List<Return> returns =
+                Stream.concat(ofMounts(plan, plan.mounts().stream()), ofConnections(plan))
+                        .distinct()
+                        .toList();
+        unreadFiles(returns, found);
+        returns.forEach(back -> abandoned(back, found));
+    }
+
+    /// A higher version with the same file invites the next plan, and its package may replace the file again.
+    private void abandoned(Return back, CheckList found) {
+        if (Versions.LOWEST_FIRST.compare(back.left(), back.row().build().version()) <= 0) {
+            return;
+        }
+        now.files()
+                .rival(back.row(), back.left())
+                .ifPresent(left ->
+                        found.note(
+                                Code.ABANDONED_VERSION,
+                                "Remove %s from the catalog, once nothing in any namespace uses it and each node has the file of %s. Make sure that no package or image still brings the file of %s."
+                                        .formatted(
+                                                left.fullName(),
+                                                back.row().build().label(),
+                                                left.build().label())));
+    }
+
     /// Warns if a plan returns to a version whose file is unknown.
-    void unreadFiles(ReloadPlan plan, CheckList found) {
-        Stream.concat(ofMounts(plan, plan.mounts().stream()), ofConnections(plan))
+    private void unreadFiles(List<Return> returns, CheckList found) {
+        returns.stream()
                 .map(Return::row)
                 .filter(row -> !wasRead(row) && !row.build().withoutSum())
                 .distinct()

@@ -10,11 +10,13 @@ import static dev.reseat.reload.Verdict.Word.REFUSED;
 import static dev.reseat.reload.Verdict.Word.UNKNOWN;
 import static dev.reseat.reload.Verdict.Word.VERIFIED;
 
+import dev.reseat.reload.Check;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.Remark;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.Verdict.Detail;
@@ -59,12 +61,38 @@ public final class Verdicts {
 
     /// Decides the verdict of a run in its current state. Linear in its cells.
     public static Verdict of(ReloadRun run) {
-        Verdict verdict = new Verdicts(run).decide();
+        Verdicts verdicts = new Verdicts(run);
+        return verdicts.withCleanup(verdicts.weighed());
+    }
+
+    private Verdict weighed() {
+        Verdict verdict = decide();
         if (run.plan().changesSettings()) {
             return verdict;
         }
         Verdict weighed = ConnectionResults.of(run).weigh(verdict);
         return run.outage().map(outage -> beginningWith(outage, weighed)).orElse(weighed);
+    }
+
+    /// Says what follows a way back that has worked. After a failed one, the abandoned version may be the only one that starts.
+    private Verdict withCleanup(Verdict verdict) {
+        if (!plan.says(Check.Code.ABANDONED_VERSION)) {
+            return verdict;
+        }
+        boolean revived =
+                run.finished() && touched.stream().anyMatch(run::cannotSave) && onlyCannotSave();
+        if (!verdict.good() && !revived) {
+            return verdict;
+        }
+        List<Remark> remarks = new ArrayList<>(verdict.remarks());
+        if (remarks.isEmpty()) {
+            remarks.add(Remark.other(verdict.beside()));
+        }
+        plan.checks().stream()
+                .filter(check -> check.code() == Check.Code.ABANDONED_VERSION)
+                .forEach(check -> remarks.add(Remark.other(check.text())));
+        return new Verdict(
+                verdict.word(), verdict.detail(), verdict.sentence(), remarks, verdict.carriedBy());
     }
 
     /// A node that has stopped matters more than any mount.

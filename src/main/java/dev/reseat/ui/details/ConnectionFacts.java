@@ -49,16 +49,29 @@ record ConnectionFacts(
 
     static ConnectionFacts ofEngine(ClusterSnapshot snapshot, MountPath engine) {
         Databases databases = snapshot.databases().known().orElse(Databases.NONE);
+        List<String> said =
+                new ArrayList<>(
+                        said(
+                                snapshot.databases(),
+                                databases.closed().stream()
+                                        .filter(c -> c.engine().equals(engine))
+                                        .toList(),
+                                databases.cut()));
+        unseen(databases.of(engine), snapshot).ifPresent(said::add);
         return new ConnectionFacts(
                 true,
                 databases.of(engine),
-                said(
-                        snapshot.databases(),
-                        databases.closed().stream().filter(c -> c.engine().equals(engine)).toList(),
-                        databases.cut()),
+                List.copyOf(said),
                 since(snapshot.databases(), Stream.of(engine)),
                 List.of(),
                 List.of());
+    }
+
+    private static Optional<String> unseen(
+            List<DatabaseConnection> shown, ClusterSnapshot snapshot) {
+        return shown.stream().anyMatch(c -> c.mayBeExternal(snapshot.catalog()))
+                ? Optional.of(Databases.UNSEEN_BUILD + ".")
+                : Optional.empty();
     }
 
     private static Optional<Instant> since(Part<Databases> part, Stream<MountPath> engines) {
@@ -77,6 +90,7 @@ record ConnectionFacts(
         if (unread > 0) {
             said.add(Messages.text("details.connections.unread", unread));
         }
+        unseen(databases.using(plugin), snapshot).ifPresent(said::add);
         return new ConnectionFacts(
                 true,
                 databases.using(plugin),

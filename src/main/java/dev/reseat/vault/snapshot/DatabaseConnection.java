@@ -82,6 +82,19 @@ public record DatabaseConnection(
                 .orElseGet(() -> new NextStart.NoRow(plugin, pin.orElse(version)));
     }
 
+    /// Returns true if its plugin is external, or may be. No server shows which binary it runs.
+    public boolean mayBeExternal(Part<Catalog> catalog) {
+        if (next(catalog) instanceof NextStart.Row(var row, _)) {
+            return !row.builtin();
+        }
+        return catalog.known().stream()
+                .flatMap(known -> known.plugins().stream())
+                .anyMatch(row ->
+                        !row.builtin()
+                                && row.type() == PluginType.DATABASE
+                                && row.name().equals(plugin));
+    }
+
     /// Says that it runs another version than it would start, as a sentence. Empty unless the server shows that.
     public Optional<String> outdated(Part<Catalog> catalog) {
         return running != null

@@ -27,6 +27,10 @@ public record Databases(
 
     public static final Databases NONE = new Databases(List.of(), List.of(), false);
 
+    /// Says why connections with external plugins may need a reload that isn't due. A period or a command follows.
+    public static final String UNSEEN_BUILD =
+            "Reseat can’t see which binary a database connection runs, nor its version if it was opened without one. After a rebuild or a new pin, reload its engine";
+
     public record Closed(MountPath engine, VaultFailure why) {}
 
     public Databases {

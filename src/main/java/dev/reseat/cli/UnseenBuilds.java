@@ -1,0 +1,38 @@
+package dev.reseat.cli;
+
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.Databases;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// Says that database connections may still run an old build, and names the reload of their engines.
+record UnseenBuilds(Invocation call, ClusterSnapshot snapshot) {
+    /// Limits the engines in the command, so that it stays one line.
+    private static final int LISTED = 5;
+
+    /// Prints nothing unless one of these connections has an external plugin.
+    void print(Predicate<DatabaseConnection> which) {
+        List<MountPath> engines =
+                snapshot.databases().known().orElse(Databases.NONE).connections().stream()
+                        .filter(c -> which.test(c) && c.mayBeExternal(snapshot.catalog()))
+                        .map(DatabaseConnection::engine)
+                        .distinct()
+                        .toList();
+        if (engines.isEmpty()) {
+            return;
+        }
+        ShellCommand reload = call.command("reload");
+        engines.stream().limit(LISTED).forEach(engine -> reload.option("--mount", engine));
+        String some =
+                engines.size() > LISTED ? ", here %s of %s".formatted(LISTED, engines.size()) : "";
+        call.output()
+                .quietNote(
+                        "%s%s: %s"
+                                .formatted(
+                                        Databases.UNSEEN_BUILD,
+                                        some,
+                                        call.withTarget(reload).text()));
+    }
+}
