@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 /// Searches the history for starts from the files that versions share. Reads only until one has run on each node. Not thread-safe.
 final class FileStarts {
     /// Limits the runs that are searched for one plugin.
-    private static final int RUNS = 20;
+    static final int RUNS = 20;
 
     private final Connection connection;
     private final Runs runs;

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 final class KnownStarts {
     private Optional<RehearsedVersions> rehearsed = Optional.empty();
     private Instant rehearsedAt = Instant.MIN;
+    private Optional<LaterStarts> later = Optional.empty();
     private Optional<Asked> asked = Optional.empty();
 
     /// @param shown the snapshot at that time
@@ -51,6 +52,7 @@ final class KnownStarts {
         copy.asked = asked;
         copy.rehearsed = rehearsed;
         copy.rehearsedAt = rehearsedAt;
+        copy.later = later;
         return copy;
     }
 
@@ -89,10 +91,7 @@ final class KnownStarts {
                                         && f.at().isAfter(rehearsedAt))
                         .toList();
         return trials.stream()
-                .map(t ->
-                        since.stream().anyMatch(f -> refutes(f, t))
-                                ? new Trial(t.change(), t.node(), new RehearsalResult.Awaited())
-                                : t)
+                .map(t -> since.stream().anyMatch(f -> refutes(f, t)) ? untried(t) : t)
                 .toList();
     }
 
@@ -109,9 +108,29 @@ final class KnownStarts {
                 plan,
                 rehearsed
                         .filter(r -> r.countsFor(plan))
-                        .map(RehearsedVersions::result)
+                        .map(r -> withoutEnded(r.result()))
                         .orElse(RehearsalResult.NONE),
                 about(plan).map(Asked::result).orElse(RehearsalResult.NONE));
+    }
+
+    /// Counts a build as untried where its failure has ended.
+    private RehearsalResult withoutEnded(RehearsalResult result) {
+        return new RehearsalResult(
+                result.trials().stream().map(t -> ended(t) ? untried(t) : t).toList(),
+                result.left());
+    }
+
+    private boolean ended(Trial trial) {
+        return later.filter(starts -> starts.ended(trial)).isPresent();
+    }
+
+    private static Trial untried(Trial trial) {
+        return new Trial(trial.change(), trial.node(), new RehearsalResult.Awaited());
+    }
+
+    /// Returns the starts since the newest rehearsal. Empty until one has ended.
+    synchronized Optional<LaterStarts> later() {
+        return later;
     }
 
     /// Returns a check if the newest rehearsal of a plan's new versions has left a node without a result.
@@ -127,7 +146,7 @@ final class KnownStarts {
                 new PluginChange(change.type(), change.plugin(), change.from(), change.from());
         return rehearsed.filter(r -> r.countsFor(plan)).stream()
                 .flatMap(r -> r.result().trials().stream())
-                .filter(t -> t.fails() && t.change().startsAs(first))
+                .filter(t -> t.fails() && !ended(t) && t.change().startsAs(first))
                 .map(Trial::node)
                 .toList();
     }
@@ -146,12 +165,19 @@ final class KnownStarts {
         List<Trial> before =
                 rehearsed
                         .filter(r -> r.countsFor(plan))
-                        .map(r -> withoutRefuted(r.result().trials(), failures))
+                        .map(r -> r.result().trials().stream().filter(t -> !ended(t)).toList())
+                        .map(trials -> withoutRefuted(trials, failures))
                         .orElse(List.of());
         asked = Optional.empty();
         rehearsed = Optional.of(RehearsedVersions.begun(plan));
         rehearsedAt = now;
+        later = Optional.empty();
         return Optional.of(before);
+    }
+
+    synchronized RehearsedVersions end(RehearsalResult result, LaterStarts since) {
+        later = Optional.of(since);
+        return show(result, false);
     }
 
     synchronized RehearsedVersions show(RehearsalResult result, boolean running) {

@@ -182,7 +182,7 @@ public final class Session {
                                 shared.clock().instant()));
         cluster.read(partly.andThen(last::set));
         shared.runs().readLateReports(connection, connection.site(last.get()));
-        failures.update(last.get());
+        recall(last.get());
         Assessment now = Assessment.of(last.get()).with(failures.known());
         see(now);
         return now;
@@ -233,8 +233,15 @@ public final class Session {
 
     /// Finds the failed reloads that stand, for a caller that refreshes by itself. Blocks.
     public FailedReloads failures(ClusterSnapshot snapshot) {
-        failures.update(snapshot);
+        recall(snapshot);
         return failures.known();
+    }
+
+    private void recall(ClusterSnapshot snapshot) {
+        failures.update(snapshot);
+        shared.starts()
+                .later()
+                .ifPresent(later -> later.update(connection, snapshot, shared.runs()));
     }
 
     /// Takes the newest snapshot from a caller that refreshes by itself. Approvals are compared with it.
@@ -346,7 +353,7 @@ public final class Session {
         boolean allProbed = newest().snapshot().external().unprobed() == 0;
         Assessment now = allProbed ? newest() : probe(draft(newest(), choice));
         // Another Reseat process may have recorded a failure since the snapshot.
-        failures.update(now.snapshot());
+        recall(now.snapshot());
         ReloadPlan draft = draft(now, choice);
         if (!unprobed(draft, now).isEmpty()) {
             return stopped(
@@ -668,7 +675,14 @@ public final class Session {
                                     plan,
                                     now -> publish.accept(starts.show(now, true)));
         } finally {
-            publish.accept(starts.show(end.keeping(before.get()), false));
+            RehearsalResult kept = end.keeping(before.get());
+            LaterStarts later =
+                    new LaterStarts(
+                            kept.trials(),
+                            plan.origin().site(),
+                            shared.clock().instant(),
+                            newest().snapshot());
+            publish.accept(starts.end(kept, later));
         }
         return Optional.empty();
     }

@@ -35,6 +35,7 @@ final class BuildTrial {
     private final BiConsumer<PlannedNode, Outcome> publish;
     private final List<PlannedNode> reached;
     private final List<PlannedNode> waiting;
+    private final List<PlannedNode> untried = new ArrayList<>();
     private @Nullable PluginProgram firstProgram;
     private @Nullable PluginProgram program;
 
@@ -145,7 +146,7 @@ final class BuildTrial {
             if (alone() && PluginProgram.missing(words)) {
                 List.copyOf(waiting).forEach(node -> end(node, new WouldFail(words)));
             }
-            endAll(ofFirstBuild(words));
+            refused(words);
             return;
         }
         Answer mounted = requests.mount();
@@ -153,11 +154,15 @@ final class BuildTrial {
             List.copyOf(waiting).forEach(node -> end(node, outcome(mounted, requests, node)));
             return;
         }
+        error = TemporaryMountRequests.error(mounted);
+        if (error.isPresent()) {
+            refused(error.get());
+            return;
+        }
         // A node that learns of the mount and its new version at once would start only the new
         // version. If that fails, the node restarts.
         error =
-                TemporaryMountRequests.error(mounted)
-                        .or(() -> requests.awaitStarted(reached))
+                requests.awaitStarted(reached)
                         .map(this::ofFirstBuild)
                         .or(() ->
                                 requests.register(mount.tried(), after)
@@ -171,6 +176,27 @@ final class BuildTrial {
         for (PlannedNode node : List.copyOf(waiting)) {
             end(node, tryAt(node, mount, requests));
         }
+    }
+
+    /// Ends the trial because the active node refuses the first build. No standby gets the mount then, so none can show its own
+    /// file, and this error counts for all that answer.
+    private void refused(String error) {
+        endAll(ofFirstBuild(error));
+        reached.forEach(node -> firstBuildFailed(node, error));
+    }
+
+    /// Notes why a node can't start the first build. A standby tells that only when the mount is about to be removed.
+    void firstBuildFailed(PlannedNode node, String error) {
+        if (untried.contains(node) && sharesFile() && PluginErrorGuide.wrongSum(error)) {
+            publish.accept(node, new CannotTell(ofFirstBuild(error), true));
+        }
+    }
+
+    private boolean sharesFile() {
+        return firstProgram != null
+                && program != null
+                && firstProgram.command().equals(program.command())
+                && !firstProgram.sha256().equals(program.sha256());
     }
 
     /// Keeps an error of the build that runs now from reading like one of the new build.
@@ -217,6 +243,7 @@ final class BuildTrial {
 
     /// Ends the trial for all nodes that have no outcome yet.
     void endAll(String why) {
+        untried.addAll(waiting);
         List.copyOf(waiting).forEach(node -> end(node, new CannotTell(why)));
     }
 }

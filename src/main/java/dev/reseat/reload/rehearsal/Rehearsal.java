@@ -157,6 +157,7 @@ public final class Rehearsal {
             } finally {
                 left = remove(mount, requests);
             }
+            requests.leftDown().forEach(trial::firstBuildFailed);
             List<Trial> trials =
                     result.trials().stream().filter(t -> t.change().equals(change)).toList();
             for (Trial t : trials) {

@@ -3,6 +3,7 @@ package dev.reseat.reload.rehearsal;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.plan.PluginChange;
+import dev.reseat.vault.PluginErrorGuide;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,18 @@ public record RehearsalResult(List<Trial> trials, String left) {
 
         public boolean fails() {
             return outcome instanceof Fails;
+        }
+
+        /// Returns true if the file is missing, has another sum, or was replaced. A later start outdates each of these.
+        public boolean blamesFile() {
+            return failsOnSum()
+                    || outcome instanceof Missing
+                    || (outcome instanceof CannotTell c && c.fileReplaced())
+                    || (outcome instanceof Fails f && PluginErrorGuide.fileMissing(f.words()));
+        }
+
+        public boolean failsOnSum() {
+            return outcome instanceof Fails f && PluginErrorGuide.wrongSum(f.words());
         }
 
         /// Returns true if it tells whether the build starts.
@@ -61,7 +74,12 @@ public record RehearsalResult(List<Trial> trials, String left) {
     /// The trial proves nothing for this node.
     ///
     /// @param why a clause for the user
-    public record CannotTell(String why) implements Outcome {}
+    /// @param fileReplaced true if the file that both builds share no longer holds the running one, so it may hold the new one
+    public record CannotTell(String why, boolean fileReplaced) implements Outcome {
+        public CannotTell(String why) {
+            this(why, false);
+        }
+    }
 
     public RehearsalResult {
         trials = List.copyOf(trials);
@@ -97,7 +115,8 @@ public record RehearsalResult(List<Trial> trials, String left) {
                 .orElse(now);
     }
 
-    /// Returns a copy that keeps the earlier results of each build that no node could try now, and says so.
+    /// Returns a copy that keeps the earlier results of each build that no node could try now, and says so. A wrong sum ends
+    /// where its file was replaced, because no rehearsal can begin after that.
     public RehearsalResult keeping(List<Trial> earlier) {
         if (trials.isEmpty()) {
             return new RehearsalResult(earlier, left);
@@ -113,7 +132,8 @@ public record RehearsalResult(List<Trial> trials, String left) {
                             .findFirst();
             if (before.isPresent()
                     && !now.change().isIn(tried)
-                    && now.outcome() instanceof CannotTell(String why)) {
+                    && now.outcome() instanceof CannotTell(String why, boolean fileReplaced)
+                    && !(fileReplaced && before.get().failsOnSum())) {
                 kept = kept.with(before.get());
                 note =
                         "The last rehearsal couldn’t try %s, so the earlier result stands: %s."
@@ -121,6 +141,18 @@ public record RehearsalResult(List<Trial> trials, String left) {
             }
         }
         return kept.leaving((note + " " + left).strip());
+    }
+
+    /// Returns true if what this says about a file no longer counts, so that the build is untried there.
+    ///
+    /// @param known the trials that count now
+    public boolean outdatedIn(List<Trial> known) {
+        return known.stream()
+                .filter(now -> now.outcome() instanceof Awaited)
+                .anyMatch(now ->
+                        trials.stream()
+                                .anyMatch(t ->
+                                        t.blamesFile() && t.isAbout(now.change(), now.node())));
     }
 
     RehearsalResult leaving(String why) {

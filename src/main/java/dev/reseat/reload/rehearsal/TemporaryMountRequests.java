@@ -13,7 +13,10 @@ import dev.reseat.vault.answer.RaftPosition;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginProgram;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Changes one temporary mount on the servers. Changes to the whole cluster go to the active node.
@@ -30,6 +33,7 @@ final class TemporaryMountRequests {
     private final List<PlannedNode> nodes;
     private final NodeAddress active;
     private final Sent sent;
+    private final Map<PlannedNode, String> leftDown = new LinkedHashMap<>();
 
     /// True if the server has refused the first request, so that nothing has to be removed.
     private boolean unmade;
@@ -205,13 +209,18 @@ final class TemporaryMountRequests {
     private Optional<String> unmount() {
         for (PlannedNode node : nodes) {
             if (probe(node) instanceof Probe.Down) {
-                Optional<String> error = revive(node);
-                if (error.isPresent()) {
-                    return Optional.of("it is down on " + node.name() + ": " + error.get());
-                }
+                revive(node).ifPresent(error -> leftDown.put(node, error));
             }
         }
-        return send(mount.unmount());
+        return leftDown.entrySet().stream()
+                .findFirst()
+                .map(down -> "it is down on " + down.getKey().name() + ": " + down.getValue())
+                .or(() -> send(mount.unmount()));
+    }
+
+    /// Returns the error of each node on which [#remove] couldn't start the first version again.
+    Map<PlannedNode, String> leftDown() {
+        return Collections.unmodifiableMap(leftDown);
     }
 
     private Optional<String> left(String why) {

@@ -165,7 +165,7 @@ public final class TrialText {
                 case Awaited _ -> {}
                 case Starts _ -> starts.add(t);
                 case Fails f -> add(fails, cause(f, List.of(), t, traits), t);
-                case CannotTell(String why) -> add(unknown, why, t);
+                case CannotTell(String why, _) -> add(unknown, why, t);
             }
         }
         List<Check> checks = new ArrayList<>();

@@ -13,6 +13,7 @@ import dev.reseat.reload.state.ReloadRun.Placed;
 import dev.reseat.reload.state.StepState;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.PluginBuild;
@@ -56,6 +57,25 @@ public final class StartResults {
         results.addMounts(remembered.succeeded());
         results.addConnections(remembered.rejected());
         return List.copyOf(results.found.values()).reversed();
+    }
+
+    /// Returns true if a run itself shows that one of its starts has joined no process. Plans check that only for shared files.
+    /// With any file, the reload of a mount that worked with the build ends its process.
+    public static boolean rulesOutJoin(ReloadRun run, FileStart start) {
+        return run.placedCells()
+                .filter(p -> run.touched(p.place()) && p.node().name().equals(start.node().name()))
+                .filter(p ->
+                        p.mount().path().type() == start.type()
+                                && p.mount().plugin().equals(start.plugin()))
+                .filter(p -> p.mount().expected().equals(Optional.of(start.build())))
+                .anyMatch(p -> p.mount().rival() != null || restarted(run, p, start.build()));
+    }
+
+    private static boolean restarted(ReloadRun run, Placed p, PluginBuild build) {
+        return build.equals(p.cell().before())
+                && !(p.cell().probeBefore() instanceof Probe.Down)
+                && run.answer(run.stepOf(p.place())).orElse(null) instanceof Answer.Done
+                && p.cell().responds();
     }
 
     private void addMounts(List<ReloadResults.Success> succeeded) {

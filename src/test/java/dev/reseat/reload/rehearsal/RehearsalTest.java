@@ -13,6 +13,7 @@ import dev.reseat.fakes.MemoryJournal;
 import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.ScriptedCluster;
+import dev.reseat.fakes.Trials;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadEvent;
@@ -34,6 +35,7 @@ import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.PlannedRequest;
+import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.RaftPosition;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.EntrySource;
@@ -59,6 +61,7 @@ import org.junit.jupiter.api.Test;
 class RehearsalTest {
     private static final NodeAddress HERE = new NodeAddress("https://bao-0.example.com:8200");
     private static final Answer DONE = new Answer.Done(204, "", "", List.of());
+    private static final String WRONG_SUM = "checksums did not match";
     private static final VaultFailure NO_FILE =
             new VaultFailure.Rejected(
                     new FailedRequest("GET", HERE, "/v1/sys"),
@@ -284,6 +287,77 @@ class RehearsalTest {
         cluster.answers(DONE, new Answer.Failed(400, "checksums did not match", List.of()));
         String why = assertInstanceOf(CannotTell.class, rehearse().getFirst()).why();
         assertTrue(why.contains("begins with v1.0.0") && why.contains("is gone"), why);
+    }
+
+    private static Part<PluginProgram> sharedFile(String version) {
+        return program(version).map(p -> Example.program("docs", List.of(), p.sha256()));
+    }
+
+    private void refusesFirstBuild(String words) {
+        cluster.answers(DONE, new Answer.Failed(400, words, List.of()));
+    }
+
+    /// Rehearses after a rehearsal that has failed on every node with these words.
+    private RehearsalResult againAfter(String words) {
+        return run().keeping(Trials.of(plan, _ -> new WouldFail(words)).trials());
+    }
+
+    private static List<String> failing(RehearsalResult result) {
+        return result.trials().stream()
+                .filter(RehearsalResult.Trial::fails)
+                .map(t -> t.node().name())
+                .toList();
+    }
+
+    @Test
+    void aWrongSumBecomesUnknownOnceTheSharedFileIsReplaced() {
+        cluster.programs((_, version) -> sharedFile(version));
+        refusesFirstBuild(WRONG_SUM);
+        RehearsalResult result = againAfter(WRONG_SUM);
+
+        List<Check> checks = TrialText.evidence(plan, result.trials()).checks();
+        assertEquals(List.of(Check.Code.START_UNKNOWN), checks.stream().map(Check::code).toList());
+        assertTrue(checks.getFirst().text().contains("Compare the sha256 on each node"));
+        assertEquals("", result.left());
+    }
+
+    @Test
+    void aWrongSumStaysIfEachBuildHasItsOwnFile() {
+        refusesFirstBuild(WRONG_SUM);
+        assertEquals(3, failing(againAfter(WRONG_SUM)).size());
+    }
+
+    @Test
+    void aFailureStaysUnlessBothErrorsAreWrongSums() {
+        cluster.programs((_, version) -> sharedFile(version));
+        refusesFirstBuild(WRONG_SUM);
+        assertEquals(3, failing(againAfter("exit status 1")).size());
+        refusesFirstBuild("exit status 1");
+        assertEquals(3, failing(againAfter(WRONG_SUM)).size());
+    }
+
+    @Test
+    void aWrongSumStaysOnANodeThatDoesNotAnswer() {
+        VaultFailure silent =
+                new VaultFailure.Unreachable(new FailedRequest("GET", HERE, "/v1/sys"), "refused");
+        cluster.programs((node, version) ->
+                node.equals("bao-1") ? new Part.Unreadable<>(silent) : sharedFile(version));
+        refusesFirstBuild(WRONG_SUM);
+        assertEquals(List.of("bao-1"), failing(againAfter(WRONG_SUM)));
+    }
+
+    @Test
+    void aWrongSumStaysWhereTheRunningBuildStillStarts() {
+        cluster.programs((_, version) -> sharedFile(version))
+                .probes((node, _, _) ->
+                        node.equals("bao-0")
+                                ? new Probe.Serves()
+                                : new Probe.Down(404, "route entry found, but backend is nil"));
+        // Only the reloads before the removal tell the cause.
+        Answer failed = new Answer.Failed(500, WRONG_SUM, List.of());
+        cluster.answers(DONE, DONE, DONE, failed, DONE, failed);
+        assertEquals(List.of("bao-0"), failing(againAfter(WRONG_SUM)));
+        assertTrue(sent().stream().noneMatch(s -> s.contains("DELETE")), sent()::toString);
     }
 
     /// Its active node refuses a mount that it can't start, which harms nothing.

@@ -1,26 +1,36 @@
 package dev.reseat.ui.window;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
+import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.Trials;
+import dev.reseat.reload.Check;
+import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
+import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
 import dev.reseat.ui.window.fixtures.Gallery;
 import dev.reseat.ui.window.fixtures.Headless;
 import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import javafx.scene.Node;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A mount that works returns to a version whose file was overwritten only after a rehearsal, where the token may rehearse.
 @Headless
@@ -70,6 +80,52 @@ class RehearsalFirstTest {
             window.press("#reload-rehearse").arrange();
             assertTrue(blue(window, "#reload-review"));
             assertFalse(blue(window, "#reload-rehearse"));
+        });
+    }
+
+    /// Returns a reading of a later day, in which each node runs a build from the shared file.
+    private static ClusterSnapshot running(PluginBuild build, int day) {
+        ClusterSnapshot usual = setBack("docs", build);
+        MountLocation docs = new MountLocation(usual.namespace(), new MountPath("docs/"));
+        List<ExternalMounts.Row> rows =
+                Example.threeNodes().stream()
+                        .map(n -> new ExternalMounts.Row(n.asked(), docs, "docs", build))
+                        .toList();
+        return ClusterSnapshot.awaited(
+                        usual.traits(),
+                        usual.clusterName(),
+                        usual.namespace(),
+                        SampleCluster.READ.plus(Duration.ofDays(day)))
+                .withCatalog(usual.catalog())
+                .withSecrets(usual.secrets())
+                .withAuths(usual.auths())
+                .withToken(usual.token())
+                .withRaft(usual.raft())
+                .withDatabases(usual.databases())
+                .withNodes(usual.nodes())
+                .withRights(Example.known(Trials.all()))
+                .withExternal(Example.known(new ExternalMounts(rows, List.of())));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSecondWayBackNeedsARehearsalOfItsOwn(boolean rehearsedAgain) {
+        Toolkit.run(() -> {
+            SampleWindow window = plan(running(Plans.NEW, 0));
+            window.runs.rehearsing(
+                    Trials.of(window.plan(), _ -> new WouldFail("checksums did not match")));
+            window.press("#reload-rehearse").arrange();
+            if (rehearsedAgain) {
+                window.runs.rehearsing(
+                        Trials.of(window.plan(), _ -> new CannotTell("the file is gone", true)));
+                window.press("#reload-rehearse").arrange();
+            }
+            assertEquals(rehearsedAgain, blue(window, "#reload-review"));
+
+            window.show(running(Plans.OLD, 1)).show(running(Plans.NEW, 2)).arrange();
+            assertFalse(window.plan().says(Check.Code.FAILS_ON_NODE));
+            assertTrue(blue(window, "#reload-rehearse"));
+            assertFalse(window.laidOut().lookup("#reload-review").isVisible());
         });
     }
 

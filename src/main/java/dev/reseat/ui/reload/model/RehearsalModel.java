@@ -138,7 +138,10 @@ public final class RehearsalModel {
     }
 
     public boolean comesFirst(ReloadPlan plan) {
-        return newest.get().filter(r -> r.isAbout(plan)).isEmpty()
+        Known known = known(plan);
+        return known.rehearsed()
+                        .filter(r -> r.running() || !r.result().outdatedIn(known.trials()))
+                        .isEmpty()
                 && session.get()
                         .filter(s -> s.mayRehearse(plan) && s.wantsRehearsal(plan))
                         .isPresent();
