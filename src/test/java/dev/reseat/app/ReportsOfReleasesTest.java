@@ -18,9 +18,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A report that is saved again equals the one in the ticket. The folder `reports` has what the release itself saved, named after
-/// the runs. Among them are two series of a failure, a repair and `--continue`, one on each server.
+/// the runs. Both releases have a series of a failure, a repair and `--continue`. `d8f52bcc` adds ways back to shared files, a database
+/// engine's reload, and a Vault with file storage. There it said *can't save* after reviving two mounts, and again after a restart.
 class ReportsOfReleasesTest {
-    private static final Path STORED = Path.of("src/test/resources/stored/a0cb0bdc");
+    private static final Path STORED = Path.of("src/test/resources/stored");
     private static final Pattern IN_UTC = Pattern.compile("[0-9-]{10} [0-9:]{8} \\+00:00");
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss xxx");
@@ -29,11 +30,20 @@ class ReportsOfReleasesTest {
 
     /// The run that was killed last has no report, because it ends only when the journal is opened.
     @ParameterizedTest
-    @CsvSource({"md, 21", "csv, 21", "json, 6"})
-    void reportsOfOldRunsStayByteForByte(String extension, int count) throws IOException {
-        Files.copy(STORED.resolve("journal.db"), folder.resolve("journal.db"));
+    @CsvSource({
+        "a0cb0bdc, md, 21",
+        "a0cb0bdc, csv, 21",
+        "a0cb0bdc, json, 6",
+        "d8f52bcc, md, 18",
+        "d8f52bcc, csv, 18",
+        "d8f52bcc, json, 7"
+    })
+    void reportsOfOldRunsStayByteForByte(String commit, String extension, int count)
+            throws IOException {
+        Path release = STORED.resolve(commit);
+        Files.copy(release.resolve("journal.db"), folder.resolve("journal.db"));
         List<Path> reports;
-        try (Stream<Path> files = Files.list(STORED.resolve("reports"))) {
+        try (Stream<Path> files = Files.list(release.resolve("reports"))) {
             reports = files.filter(f -> f.toString().endsWith("." + extension)).sorted().toList();
         }
 

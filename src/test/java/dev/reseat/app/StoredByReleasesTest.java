@@ -219,7 +219,8 @@ class StoredByReleasesTest {
         "6648a36d, 127.0.86.11, 4beb4476-7763-0664-b5d9-05249ed92204 2c645d72-dfd9-4f86-a56a-3be2f94478a2",
         "fb8749e4, 127.0.87.20, e3515db3-3901-82f3-dbf2-538274813181 461747ee-136a-a62c-e731-71371d3d91d7 15da08fa-9c2e-8542-2a09-1da8366d2d0c",
         "bfa94c71, 127.0.85.11, 045216ba-c723-1dd0-2286-729bded24e69 c4078903-527b-4872-6579-347ddba5e597",
-        "a0cb0bdc, 127.1.81.11, 5752744a-1ec6-641f-fa14-e837ea2b461b e572608b-0b7b-d920-d9fd-4f842de69ee5"
+        "a0cb0bdc, 127.1.81.11, 5752744a-1ec6-641f-fa14-e837ea2b461b e572608b-0b7b-d920-d9fd-4f842de69ee5",
+        "d8f52bcc, 127.0.54.11, 7ab1463a-d427-aca4-a1e2-78b888ab6ac4 a93933b4-8681-5f12-1a32-e3890a6fe676 68d5fda8-6417-0463-bc38-105ca3e84718"
     })
     void connectionsOfRealServersKeepTheirClusterIds(String commit, String last, String ids) {
         assertEquals(
@@ -385,8 +386,9 @@ class StoredByReleasesTest {
     /// `6648a36d` add global reloads that fail on a standby, a load balancer, and a mock of Vault Enterprise. Those of
     /// `fb8749e4` go node by node, count the mock's reports, name shared processes, and have a standby that crashes. Those of
     /// `bfa94c71` restart the user's own sign-in, move mounts in one request, and strand a neighbor. Those of `a0cb0bdc`
-    /// share a file with a rival, repair mounts that are down on all nodes, and say what they couldn't check. Each release has itself
-    /// ended all killed runs but the last.
+    /// share a file with a rival, repair mounts that are down on all nodes, and say what they couldn't check. Those of `d8f52bcc`
+    /// name the runs that they continue, go global for a silent standby, join a process, and give database connections a rival.
+    /// Each release has itself ended all killed runs but the last.
     @ParameterizedTest
     @CsvSource({
         "22f7d8b2, 7, " + KILLED,
@@ -394,7 +396,8 @@ class StoredByReleasesTest {
         "6648a36d, 15, 761a1250",
         "fb8749e4, 21, 17085d24",
         "bfa94c71, 11, b7254e5d",
-        "a0cb0bdc, 22, 77f17155"
+        "a0cb0bdc, 22, 77f17155",
+        "d8f52bcc, 19, 8a8bcefd"
     })
     void runsReadAsTheyDid(String commit, int count, String killed) throws IOException {
         CommandUser user = new CommandUser(written(commit).state());
@@ -443,6 +446,8 @@ class StoredByReleasesTest {
     /// `bfa94c71`: On OpenBao, `billing/` is down on a standby. On Vault, it couldn't initialize, and `news/` has lost its version.
     ///
     /// `a0cb0bdc`: On Vault, `payroll/` couldn't initialize.
+    ///
+    /// `d8f52bcc`: On OpenBao, `crm/` and its neighbor are down on a standby. On Vault, `payroll/` couldn't initialize.
     @ParameterizedTest
     @CsvSource({
         "edd6dc3c, openbao, 6",
@@ -454,7 +459,9 @@ class StoredByReleasesTest {
         "fb8749e4, enterprise, 1",
         "bfa94c71, openbao, 1",
         "bfa94c71, vault, 3",
-        "a0cb0bdc, vault, 1"
+        "a0cb0bdc, vault, 1",
+        "d8f52bcc, openbao, 2",
+        "d8f52bcc, vault, 1"
     })
     void failuresThatStoodStillStand(String commit, String server, int count) throws IOException {
         JsonNode status = status(commit, server);
@@ -477,7 +484,9 @@ class StoredByReleasesTest {
         "fb8749e4, enterprise",
         "bfa94c71, openbao",
         "bfa94c71, vault",
-        "a0cb0bdc, vault"
+        "a0cb0bdc, vault",
+        "d8f52bcc, openbao",
+        "d8f52bcc, vault"
     })
     void failuresThatStoodAreNotesAfterALateUpgrade(String commit, String server)
             throws IOException {

@@ -50,7 +50,14 @@ class CommandsOfReleasesTest {
 
         List<String> broken = new ArrayList<>();
         for (String commit :
-                List.of("22f7d8b2", "edd6dc3c", "6648a36d", "fb8749e4", "bfa94c71", "a0cb0bdc")) {
+                List.of(
+                        "22f7d8b2",
+                        "edd6dc3c",
+                        "6648a36d",
+                        "fb8749e4",
+                        "bfa94c71",
+                        "a0cb0bdc",
+                        "d8f52bcc")) {
             Files.readAllLines(Path.of("src/test/resources/stored", commit, "commands.txt"))
                     .stream()
                     .filter(promise -> !kept.contains(promise))
