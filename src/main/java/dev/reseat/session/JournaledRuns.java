@@ -31,7 +31,6 @@ import dev.reseat.vault.snapshot.FailedReload;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -239,29 +238,9 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
             return;
         }
         try {
-            recallUnsaved(memory(on.site()), on);
+            new UnsavedRecall(memory(on.site()), on).all();
         } catch (JournalException e) {
             LOG.log(System.Logger.Level.WARNING, "the journal could not be asked", e);
-        }
-    }
-
-    /// Only a run that revives a mount dates the finding anew. The others repeat what was remembered.
-    private static void recallUnsaved(Ledger memory, Connection on) {
-        Cluster cluster = on.cluster();
-        memory.goodReloads().forEach(cluster::recallReload);
-        Set<List<Object>> recalled = new HashSet<>();
-        for (ReloadRun run : memory.runs().stream().filter(r -> on.reaches(r.plan())).toList()) {
-            for (ReloadRun.Placed p :
-                    run.placedCells().filter(c -> run.cannotSave(c.place())).toList()) {
-                if (recalled.add(List.of(p.node().asked(), p.mount().path()))
-                        || p.cell().hadNoBackend()) {
-                    cluster.recallUnsaved(
-                            p.node().asked(),
-                            p.mount().path(),
-                            p.mount().accessor(),
-                            run.plan().origin().madeAt());
-                }
-            }
         }
     }
 
@@ -278,7 +257,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
                 progress -> {
                     if (plan.traits().hazards().revivedCannotSave()
                             && progress.run().verdict().isPresent()) {
-                        recallUnsaved(Ledger.of(progress.run()), on);
+                        new UnsavedRecall(Ledger.of(progress.run()), on).all();
                     }
                 };
         try {

@@ -91,8 +91,7 @@ final class StandingFailures {
                             known.writing());
             return;
         }
-        // A command may have sent them while this window is open.
-        memory.goodReloads().forEach(connection.cluster()::recallReload);
+        new UnsavedRecall(memory, connection).awaitingRestart();
         List<FailedReload> standing = new ArrayList<>();
         List<FailedReload> old = new ArrayList<>();
         List<FailedReload> past = new ArrayList<>(memory.past());

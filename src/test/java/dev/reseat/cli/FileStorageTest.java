@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.cli.CommandUser.Result;
 import dev.reseat.fakes.Example;
-import dev.reseat.fakes.MemoryJournal;
 import dev.reseat.fakes.MemoryTemporaryMounts;
+import dev.reseat.history.SqliteJournal;
 import dev.reseat.real.fixtures.Operator;
 import dev.reseat.real.fixtures.WallClock;
 import dev.reseat.reload.Pace;
@@ -92,37 +92,62 @@ class FileStorageTest {
 
     @ParameterizedTest
     @ValueSource(strings = {FileStorageServer.AS_VAULT, FileStorageServer.AS_OPENBAO})
-    void anOpenConnectionFollowsItsOwnRuns(String leader) {
+    void anOpenConnectionFollowsItsOwnRunsAndThoseOfOthers(String leader) {
         server.leader = leader;
-        NodeAddress address = new NodeAddress(server.address());
-        try (Operator user =
-                        Operator.at(
-                                new ServerAddress(
-                                        address,
-                                        Namespace.ROOT,
-                                        new TlsSettings(null, null),
-                                        false,
-                                        Route.USUAL),
-                                server.token());
+        try (Operator user = signIn();
+                Operator other = signIn();
                 JournaledRuns runs =
                         new JournaledRuns(
-                                MemoryJournal::new,
+                                () ->
+                                        SqliteJournal.open(
+                                                folder.resolve("journal.db"),
+                                                InstantSource.system()),
                                 new WallClock(),
                                 Thread::startVirtualThread,
                                 new MemoryTemporaryMounts())) {
-            Session session =
-                    Session.open(
-                            Example.connection(user.cluster(), "one", Environment.STAGING, address),
-                            runs,
-                            InstantSource.system(),
-                            (_, _) -> Optional.empty());
-            runs.awaitConnected();
+            Session session = open(user, runs);
 
             assertEquals(Verdict.Word.PARTIAL, reload(session, runs));
             assertEquals(2, session.read().unsaved());
             assertEquals(Verdict.Word.ACCEPTED, reload(session, runs));
             assertEquals(0, session.read().unsaved());
+
+            server.withoutBackends = true;
+            Session command = open(other, runs);
+            reload(command, runs);
+            // The history is read after the probes, so the next refresh shows it.
+            session.read();
+            assertEquals(2, session.read().unsaved());
+            reload(command, runs);
+            session.read();
+            assertEquals(0, session.read().unsaved());
         }
+    }
+
+    private Operator signIn() {
+        return Operator.at(
+                new ServerAddress(
+                        new NodeAddress(server.address()),
+                        Namespace.ROOT,
+                        new TlsSettings(null, null),
+                        false,
+                        Route.USUAL),
+                server.token());
+    }
+
+    private Session open(Operator user, JournaledRuns runs) {
+        Session session =
+                Session.open(
+                        Example.connection(
+                                user.cluster(),
+                                "one",
+                                Environment.STAGING,
+                                new NodeAddress(server.address())),
+                        runs,
+                        InstantSource.system(),
+                        (_, _) -> Optional.empty());
+        runs.awaitConnected();
+        return session;
     }
 
     private static Verdict.Word reload(Session session, JournaledRuns runs) {

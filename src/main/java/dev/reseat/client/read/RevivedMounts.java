@@ -72,13 +72,14 @@ public record RevivedMounts(
                 client.repeatingProbes(), traits, clock, seen, reloaded, withoutHa);
     }
 
-    /// Adds what a run has found out. It replaces an older run's finding, which a restart may have ended.
+    /// Adds what a run has found out. It replaces an older finding, which a restart may have ended.
     public void recall(NodeAddress node, MountLocation mount, String accessor, Instant then) {
         seen.merge(
                 new Place(node, mount),
                 new Seen.InJournal(then, accessor),
                 (known, added) ->
-                        known instanceof Seen.InJournal && then.isAfter(known.at())
+                        (known instanceof Seen.InJournal || withoutHa.contains(node))
+                                        && then.isAfter(known.at())
                                 ? added
                                 : known);
     }
