@@ -130,8 +130,12 @@ final class LaterStarts {
             for (Journal.Summary row : history.touching(plugin, site, FileStarts.RUNS)) {
                 if (row.begunAt().isAfter(rehearsed)
                         && !row.verdict().isEmpty()
-                        && searched.add(row.run())) {
-                    history.runs(List.of(row)).forEach(run -> see(run, row.begunAt()));
+                        && !searched.contains(row.run())) {
+                    history.runs(List.of(row))
+                            .forEach(run -> {
+                                searched.add(row.run());
+                                see(run, row.begunAt());
+                            });
                 }
             }
         } catch (JournalException _) {

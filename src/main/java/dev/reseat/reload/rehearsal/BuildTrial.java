@@ -202,7 +202,7 @@ final class BuildTrial {
     /// Keeps an error of the build that runs now from reading like one of the new build.
     private String ofFirstBuild(String error) {
         return !alone() && PluginErrorGuide.wrongSum(error)
-                ? "a rehearsal begins with %s, which runs now, and the file of that build is gone. Compare the sha256 on each node instead"
+                ? "a rehearsal begins with %s, which runs now, and the file of that build is gone from at least one node. The others may still have it. Compare the sha256 on each node instead"
                         .formatted(first.label())
                 : error;
     }
