@@ -273,7 +273,7 @@ final class ReloadCommand extends Subcommand {
         List<MountPath> found = change.chooseDue();
         Health health = new Health(now);
         health.gaps().forEach(call.output()::note);
-        new UnseenBuilds(call, now.snapshot()).print(c -> !found.contains(c.engine()));
+        new UnseenBuilds(call, now).print(c -> !found.contains(c.engine()));
         if (now.down() > 0) {
             call.output()
                     .note(
@@ -316,7 +316,7 @@ final class ReloadCommand extends Subcommand {
                         names.connectionsOf(named),
                         names.pin(named),
                         change.now().failedConnections());
-        new UnseenBuilds(call, change.now().snapshot())
+        new UnseenBuilds(call, change.now())
                 .print(c ->
                         c.plugin().equals(named.name())
                                 && !move.connections().contains(new Config(c.engine(), c.name())));

@@ -1,25 +1,20 @@
 package dev.reseat.cli;
 
 import dev.reseat.vault.plugins.MountPath;
-import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
 import java.util.List;
 import java.util.function.Predicate;
 
 /// Says that database connections may still run an old build, and names the reload of their engines.
-record UnseenBuilds(Invocation call, ClusterSnapshot snapshot) {
+record UnseenBuilds(Invocation call, Assessment now) {
     /// Limits the engines in the command, so that it stays one line.
     private static final int LISTED = 5;
 
     /// Prints nothing unless one of these connections has an external plugin.
     void print(Predicate<DatabaseConnection> which) {
-        List<MountPath> engines =
-                snapshot.databases().known().orElse(Databases.NONE).connections().stream()
-                        .filter(c -> which.test(c) && c.mayBeExternal(snapshot.catalog()))
-                        .map(DatabaseConnection::engine)
-                        .distinct()
-                        .toList();
+        List<MountPath> engines = Databases.withUnseenBuild(now, which);
         if (engines.isEmpty()) {
             return;
         }

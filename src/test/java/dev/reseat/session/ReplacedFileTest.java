@@ -33,6 +33,7 @@ import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
 import dev.reseat.vault.snapshot.FileStart;
@@ -398,6 +399,18 @@ class ReplacedFileTest {
                 .forEach(mount -> site.cluster.tune(mount, Plans.NEW.version()));
         newImage();
         assertEquals(List.of(), site.concerns());
+    }
+
+    @Test
+    void noReloadOfAnEngineIsSuggestedWhileTheFileOfAConnectionIsInDoubt() {
+        for (PluginBuild build : List.of(Plans.OLD, Plans.NEW)) {
+            AdvisedCluster vault = new AdvisedCluster(Example.VAULT_1_20, 0);
+            vault.cluster.putFile(build);
+            vault.cluster.addConnection("main", build);
+            assertEquals(
+                    build.equals(Plans.OLD),
+                    Databases.withUnseenBuild(vault.session().read(), _ -> true).isEmpty());
+        }
     }
 
     @Test

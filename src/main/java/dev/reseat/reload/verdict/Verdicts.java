@@ -80,7 +80,10 @@ public final class Verdicts {
             return verdict;
         }
         boolean revived =
-                run.finished() && touched.stream().anyMatch(run::cannotSave) && onlyCannotSave();
+                run.finished()
+                        && touched.stream().anyMatch(run::cannotSave)
+                        && onlyCannotSave()
+                        && !anyAnswer(a -> a instanceof Answer.Failed);
         if (!verdict.good() && !revived) {
             return verdict;
         }

@@ -26,6 +26,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The database connections of the shown item.
@@ -47,7 +48,8 @@ record ConnectionFacts(
             new ConnectionFacts(
                     false, List.of(), List.of(), Optional.empty(), List.of(), List.of());
 
-    static ConnectionFacts ofEngine(ClusterSnapshot snapshot, MountPath engine) {
+    static ConnectionFacts ofEngine(Assessment now, MountPath engine) {
+        ClusterSnapshot snapshot = now.snapshot();
         Databases databases = snapshot.databases().known().orElse(Databases.NONE);
         List<String> said =
                 new ArrayList<>(
@@ -57,7 +59,7 @@ record ConnectionFacts(
                                         .filter(c -> c.engine().equals(engine))
                                         .toList(),
                                 databases.cut()));
-        unseen(databases.of(engine), snapshot).ifPresent(said::add);
+        unseen(now, c -> c.engine().equals(engine)).ifPresent(said::add);
         return new ConnectionFacts(
                 true,
                 databases.of(engine),
@@ -67,11 +69,10 @@ record ConnectionFacts(
                 List.of());
     }
 
-    private static Optional<String> unseen(
-            List<DatabaseConnection> shown, ClusterSnapshot snapshot) {
-        return shown.stream().anyMatch(c -> c.mayBeExternal(snapshot.catalog()))
-                ? Optional.of(Databases.UNSEEN_BUILD + ".")
-                : Optional.empty();
+    private static Optional<String> unseen(Assessment now, Predicate<DatabaseConnection> shown) {
+        return Databases.withUnseenBuild(now, shown).isEmpty()
+                ? Optional.empty()
+                : Optional.of(Databases.UNSEEN_BUILD + ".");
     }
 
     private static Optional<Instant> since(Part<Databases> part, Stream<MountPath> engines) {
@@ -90,7 +91,7 @@ record ConnectionFacts(
         if (unread > 0) {
             said.add(Messages.text("details.connections.unread", unread));
         }
-        unseen(databases.using(plugin), snapshot).ifPresent(said::add);
+        unseen(now, c -> c.plugin().equals(plugin)).ifPresent(said::add);
         return new ConnectionFacts(
                 true,
                 databases.using(plugin),

@@ -69,7 +69,7 @@ record MountFacts(
                 unsaved(assessment.snapshot(), assessed),
                 sharing(assessment, assessed.mount()),
                 assessed.mount().plugin().equals("database") && !assessed.mount().path().isAuth()
-                        ? ConnectionFacts.ofEngine(assessment.snapshot(), assessed.mount().path())
+                        ? ConnectionFacts.ofEngine(assessment, assessed.mount().path())
                         : ConnectionFacts.NONE,
                 AdvisedSteps.of(advice, assessment, List.of(assessed)),
                 Reasoning.upgrade(assessment, assessed, words),

@@ -83,7 +83,7 @@ public record DatabaseConnection(
     }
 
     /// Returns true if its plugin is external, or may be. No server shows which binary it runs.
-    public boolean mayBeExternal(Part<Catalog> catalog) {
+    boolean mayBeExternal(Part<Catalog> catalog) {
         if (next(catalog) instanceof NextStart.Row(var row, _)) {
             return !row.builtin();
         }

@@ -9,6 +9,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Connections of all database engines in a namespace, as far as they could be read.
@@ -55,6 +58,29 @@ public record Databases(
 
     public List<DatabaseConnection> using(String plugin) {
         return connections.stream().filter(c -> c.plugin().equals(plugin)).toList();
+    }
+
+    /// Lists the engines for which [#UNSEEN_BUILD] holds because of some connections. Leaves out those that a reload could take down.
+    public static List<MountPath> withUnseenBuild(
+            Assessment now, Predicate<DatabaseConnection> which) {
+        Part<Catalog> catalog = now.snapshot().catalog();
+        List<DatabaseConnection> all =
+                now.snapshot().databases().known().orElse(NONE).connections();
+        Set<MountPath> endangered =
+                all.stream()
+                        .filter(c ->
+                                c.next(catalog) instanceof NextStart.NoRow
+                                        || now.files().doubt(c.next(catalog)).isPresent())
+                        .map(DatabaseConnection::engine)
+                        .collect(Collectors.toSet());
+        return all.stream()
+                .filter(c ->
+                        which.test(c)
+                                && c.mayBeExternal(catalog)
+                                && !endangered.contains(c.engine()))
+                .map(DatabaseConnection::engine)
+                .distinct()
+                .toList();
     }
 
     /// Returns the engines that need a reload because of a connection, each with the reason.

@@ -26,6 +26,7 @@ import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeReport;
@@ -351,13 +352,16 @@ class DetailsCardsTest extends DetailsSetup {
                 """
                 DATABASE CONNECTIONS
                 Reloading this mount closes all its connections. Each one reopens when it is next used.
+                Reseat can’t see which binary a database connection runs, nor its version if it was opened without one. After a rebuild or a new pin, reload its engine.
                 archive: postgresql-database-plugin, set to no version
                 oracle-main: oracle-db, set to v0.11.0\
                 """,
                 card(cards(SampleCluster.full(), mount("db-ledger/")), "details-connections"));
         DetailsTarget oracle = new DetailsTarget.OfPlugin(PluginType.DATABASE, "oracle-db");
         assertEquals(
-                "DATABASE CONNECTIONS\ndb-ledger/ › oracle-main: oracle-db, set to v0.11.0",
+                "DATABASE CONNECTIONS\n"
+                        + Databases.UNSEEN_BUILD
+                        + ".\ndb-ledger/ › oracle-main: oracle-db, set to v0.11.0",
                 card(cards(SampleCluster.full(), oracle), "details-connections"));
     }
 
