@@ -4,7 +4,7 @@
 
     <groupId>dev.reseat</groupId>
     <artifactId>reseat</artifactId>
-    <version>0.9.1</version>
+    <version>0.9.2</version>
     <name>Reseat</name>
     <description>Reload Vault and OpenBao plugins, and see per mount and per node whether it took effect.</description>
     <licenses>
@@ -16,7 +16,7 @@
 
     <properties>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-        <project.build.outputTimestamp>2026-12-31T00:00:00Z</project.build.outputTimestamp>
+        <project.build.outputTimestamp>2027-01-01T00:00:00Z</project.build.outputTimestamp>
         <!-- packaging/check-windows.sh has only Java 24 -->
         <maven.compiler.release>24</maven.compiler.release>
 
