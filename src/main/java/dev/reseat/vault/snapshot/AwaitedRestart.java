@@ -27,7 +27,7 @@ public final class AwaitedRestart {
     }
 
     static String sentence(String subject, Instant since) {
-        return "%s can’t save, unless you have restarted the server since the outage on %s. Only a write shows that."
+        return "%s can’t save, unless you have restarted the server since the outage on %s. Try a write to be sure."
                 .formatted(subject, FailedReload.when(since));
     }
 }

@@ -32,7 +32,7 @@ public record Databases(
 
     /// Says why connections with external plugins may need a reload that isn't due. A period or a command follows.
     public static final String UNSEEN_BUILD =
-            "Reseat can’t see which binary a database connection runs, nor its version if it was opened without one. After a rebuild or a new pin, reload its engine";
+            "Reseat can’t see which binary a database connection runs, nor its version if it was opened without one. After you register a rebuild or change a pin, reload its engine";
 
     public record Closed(MountPath engine, VaultFailure why) {}
 
