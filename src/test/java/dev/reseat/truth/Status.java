@@ -1,6 +1,7 @@
 package dev.reseat.truth;
 
 import dev.reseat.cli.CommandUser.Result;
+import dev.reseat.vault.snapshot.Databases;
 import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -20,7 +21,9 @@ record Status(Result result) {
                                 all("mounts")
                                         .filter(m -> m.path("state").asString().equals("DOWN")))
                         .anyMatch(m -> m.path("path").asString().equals(path))
-                || result.texts("/notes").stream().anyMatch(note -> note.contains(path));
+                || result.texts("/notes").stream()
+                        .filter(note -> !note.startsWith(Databases.UNSEEN_BUILD))
+                        .anyMatch(note -> note.contains(path));
     }
 
     /// Returns true if it has found a problem, but names neither a command nor an act by hand.
