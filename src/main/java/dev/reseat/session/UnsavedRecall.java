@@ -21,21 +21,24 @@ record UnsavedRecall(Ledger memory, Connection on) {
         recall(p -> on.cluster().awaitsRestart(p.node().asked(), p.mount().path()));
     }
 
-    /// Only a run that revives a mount dates the finding anew. The others repeat what was remembered.
+    /// Only a run that may have revived a mount dates the finding anew, also if it was cut off. The others repeat what was remembered.
     private void recall(Predicate<Placed> wanted) {
         Cluster cluster = on.cluster();
         memory.goodReloads().forEach(cluster::recallReload);
         Set<List<Object>> recalled = new HashSet<>();
         for (ReloadRun run : memory.runs()) {
-            if (run.cells().counts().failed() == 0 || !on.reaches(run.plan())) {
+            if ((recalled.isEmpty() && run.cells().counts().failed() == 0)
+                    || !on.reaches(run.plan())) {
                 continue;
             }
-            for (Placed p :
-                    run.placedCells()
-                            .filter(c -> run.cannotSave(c.place()) && wanted.test(c))
-                            .toList()) {
-                if (recalled.add(List.of(p.node().asked(), p.mount().path()))
-                        || p.cell().hadNoBackend()) {
+            for (Placed p : run.placedCells().toList()) {
+                List<Object> place = List.of(p.node().asked(), p.mount().path());
+                boolean dates =
+                        recalled.contains(place)
+                                ? run.mayHaveRevived(p.place())
+                                : run.cannotSave(p.place());
+                if (dates && wanted.test(p)) {
+                    recalled.add(place);
                     cluster.recallUnsaved(
                             p.node().asked(),
                             p.mount().path(),

@@ -33,6 +33,14 @@ final class FileStorageServer implements AutoCloseable {
 
     volatile boolean withoutBackends = true;
 
+    volatile Reload reload = Reload.WORKS;
+
+    enum Reload {
+        WORKS,
+        LOSES_ITS_ANSWER,
+        STARTS_NOTHING
+    }
+
     private final MockWebServer server = new MockWebServer();
     private final OkHttpClient client = new OkHttpClient();
     private final PracticeCluster practice =
@@ -80,7 +88,13 @@ final class FileStorageServer implements AutoCloseable {
                     : json(200, leader);
         }
         if (path.contains("/plugins/reload/")) {
+            if (reload == Reload.STARTS_NOTHING) {
+                return json(500, "{\"errors\":[\"checksums did not match\"]}");
+            }
             withoutBackends = false;
+            if (reload == Reload.LOSES_ITS_ANSWER) {
+                return json(504, "");
+            }
         }
         if (withoutBackends
                 && request.getUrl().queryParameter("help") != null

@@ -1,10 +1,12 @@
 package dev.reseat.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.cli.CommandUser.Result;
+import dev.reseat.cli.FileStorageServer.Reload;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.history.SqliteJournal;
@@ -79,6 +81,32 @@ class FileStorageTest {
         server.withoutBackends = true;
         run(RELOAD).ends(3);
         run("status --check").ends(3);
+    }
+
+    @Test
+    void anOldNoteDoesNotHideARevivalWithoutAnAnswer() {
+        reloadInASecondOutage(Reload.LOSES_ITS_ANSWER);
+        assertEquals(List.of("CANNOT_SAVE"), run("status --check").ends(3).texts("/concerns"));
+
+        server.reload = Reload.WORKS;
+        run(RELOAD).ends(0);
+        run("status --check").ends(0);
+    }
+
+    @Test
+    void aReloadThatStartsNothingLeavesItANote() {
+        reloadInASecondOutage(Reload.STARTS_NOTHING);
+        // The user restores the file, and restarts the server.
+        server.withoutBackends = false;
+        assertFalse(run("status").says(UNLESS).texts("/concerns").contains("CANNOT_SAVE"));
+    }
+
+    private void reloadInASecondOutage(Reload how) {
+        run(RELOAD).ends(3);
+        run(RELOAD).ends(0);
+        server.withoutBackends = true;
+        server.reload = how;
+        run(RELOAD);
     }
 
     @Test

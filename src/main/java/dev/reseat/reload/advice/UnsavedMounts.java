@@ -21,7 +21,7 @@ final class UnsavedMounts {
         }
         Set<MountLocation> unsaved =
                 run.placedCells()
-                        .filter(p -> run.cannotSave(p.place()))
+                        .filter(p -> run.cannotSave(p.place()) || run.mayHaveRevived(p.place()))
                         .map(p -> run.plan().locate(p.mount()))
                         .collect(Collectors.toSet());
         waiting.addAll(unsaved);

@@ -10,6 +10,7 @@ import dev.reseat.reload.Step;
 import dev.reseat.reload.Verdict;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.ReloadStatus;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
@@ -365,6 +366,15 @@ public final class ReloadRun {
     public boolean cannotSave(CellRef place) {
         Cell cell = cells.at(place);
         return cell.state() instanceof CellState.Failed && new Judge(this).cannotSave(cell);
+    }
+
+    /// Returns true if a mount had no backend, and nothing shows that it still has none after the request.
+    public boolean mayHaveRevived(CellRef place) {
+        Cell cell = cells.at(place);
+        boolean stillNone = cell.probe() instanceof Probe.Down down && down.noBackend();
+        return cell.hadNoBackend()
+                && touched(place)
+                && (!stillNone || steps.get(stepOf(place)).unanswered());
     }
 
     /// Returns true if a mount was reloaded, but its test read no longer works.
