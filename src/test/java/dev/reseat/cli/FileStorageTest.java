@@ -38,10 +38,13 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A server without high availability shows no restart, so nothing tells when a revived mount can save again.
+@Execution(ExecutionMode.CONCURRENT)
 class FileStorageTest {
     private static final String RELOAD = "reload --plugin lab --yes";
     private static final String UNLESS = "can’t save, unless you have restarted the server since";
