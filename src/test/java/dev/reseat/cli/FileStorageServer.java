@@ -27,6 +27,8 @@ final class FileStorageServer implements AutoCloseable {
     static final String AS_OPENBAO = "{\"ha_enabled\":false}";
 
     private static final String SUM = "a".repeat(64);
+    private static final String CRM_FAILED =
+            "{\"errors\":[\"1 error occurred:\\n\\t* cannot reload plugin on \\\"crm/\\\": no schema\\n\\n\"]}";
 
     /// The answer to `sys/leader`; empty if that request fails.
     volatile String leader = AS_VAULT;
@@ -38,6 +40,8 @@ final class FileStorageServer implements AutoCloseable {
     enum Reload {
         WORKS,
         LOSES_ITS_ANSWER,
+        OUTLASTS_THE_RUN,
+        FAILS_FOR_CRM,
         STARTS_NOTHING
     }
 
@@ -88,12 +92,18 @@ final class FileStorageServer implements AutoCloseable {
                     : json(200, leader);
         }
         if (path.contains("/plugins/reload/")) {
-            if (reload == Reload.STARTS_NOTHING) {
-                return json(500, "{\"errors\":[\"checksums did not match\"]}");
-            }
-            withoutBackends = false;
-            if (reload == Reload.LOSES_ITS_ANSWER) {
-                return json(504, "");
+            withoutBackends &= reload == Reload.STARTS_NOTHING || reload == Reload.OUTLASTS_THE_RUN;
+            switch (reload) {
+                case WORKS -> {}
+                case LOSES_ITS_ANSWER, OUTLASTS_THE_RUN -> {
+                    return json(504, "");
+                }
+                case FAILS_FOR_CRM -> {
+                    return json(500, CRM_FAILED);
+                }
+                case STARTS_NOTHING -> {
+                    return json(500, "{\"errors\":[\"checksums did not match\"]}");
+                }
             }
         }
         if (withoutBackends

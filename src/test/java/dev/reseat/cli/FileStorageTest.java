@@ -97,6 +97,20 @@ class FileStorageTest {
     }
 
     @Test
+    void anOldNoteDoesNotHideARevivalAfterTheLastProbe() {
+        reloadInASecondOutage(Reload.OUTLASTS_THE_RUN);
+        server.withoutBackends = false;
+        assertEquals("CANNOT_SAVE", run("status --check").ends(3).text("/mounts/0/state"));
+    }
+
+    @Test
+    void aRevivalBesideAFailedMountIsNoGoodReload() {
+        server.leader = FileStorageServer.AS_OPENBAO;
+        reloadInASecondOutage(Reload.FAILS_FOR_CRM);
+        assertEquals("CANNOT_SAVE", run("status --check").ends(3).text("/mounts/0/state"));
+    }
+
+    @Test
     void aReloadThatStartsNothingLeavesItANote() {
         reloadInASecondOutage(Reload.STARTS_NOTHING);
         // The user restores the file, and restarts the server.
@@ -109,7 +123,7 @@ class FileStorageTest {
         run(RELOAD).ends(0);
         server.withoutBackends = true;
         server.reload = how;
-        run(RELOAD);
+        run("reload --mount billing/ --mount crm/ --pace together --yes");
     }
 
     @Test
