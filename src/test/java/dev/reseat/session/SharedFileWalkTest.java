@@ -114,7 +114,9 @@ class SharedFileWalkTest {
         /// The new build is copied to all nodes.
         FILE_ARRIVES,
         /// All nodes restart with the old build, and the administrator never brings the new one back.
-        IMAGE_RETURNS
+        IMAGE_RETURNS,
+        /// The old build is copied to all nodes, and none restarts.
+        FILE_RETURNS
     }
 
     /// @param bad true if the new build can't start for any mount
@@ -149,6 +151,12 @@ class SharedFileWalkTest {
                     switch (sequel) {
                         case NONE -> true;
                         case FILE_ARRIVES -> upgrade && !file.active.equals(NEW);
+                        case FILE_RETURNS ->
+                                upgrade
+                                        && fails
+                                        && !file.active.equals(OLD)
+                                        && runs.equals(Optional.of(OLD))
+                                        && users != Users.CONNECTION;
                         case IMAGE_RETURNS ->
                                 fails
                                         && (upgrade
@@ -169,7 +177,7 @@ class SharedFileWalkTest {
                     && (!bad
                             || (upgrade
                                     && file.active.equals(NEW)
-                                    && runs.isEmpty()
+                                    && !runs.equals(Optional.of(NEW))
                                     && users != Users.CONNECTION));
         }
 
@@ -289,6 +297,8 @@ class SharedFileWalkTest {
             }
             if (state.sequel() == Sequel.FILE_ARRIVES) {
                 cluster.putFile(NEW);
+            } else if (state.sequel() == Sequel.FILE_RETURNS) {
+                cluster.putFile(OLD);
             } else if (state.sequel() == Sequel.IMAGE_RETURNS) {
                 cluster.putFile(OLD);
                 SeededDay.NODES.forEach(cluster::bringBack);
@@ -403,6 +413,13 @@ class SharedFileWalkTest {
                     "step: "
                             + (offer == null ? "check" : offer.kind() + " " + version(offer))
                             + (instead == null ? "" : ", which is only offered"));
+            if (state.sequel() == Sequel.FILE_RETURNS && fellBack()) {
+                require(
+                        steps.recommended()
+                                .filter(o -> o.kind() == NextStep.Kind.GO_BACK)
+                                .isPresent(),
+                        "the old file is restored, but going back isn't recommended");
+            }
             Set<String> workedBefore = cluster.working();
             for (ManualStep manual : instead == null ? steps.first() : instead.before()) {
                 checkTruth(manual.text());
@@ -415,6 +432,7 @@ class SharedFileWalkTest {
                 ReloadPlan plan = site.plan(offer);
                 // A restored file can bring a mount back by itself. The refusal names other steps.
                 if (plan.says(Check.Code.FILE_REPLACED)
+                        && !(offer.kind() == NextStep.Kind.GO_BACK && fellBack())
                         && !workedBefore.containsAll(cluster.working())) {
                     story.add("refused, because a mount works again");
                     return true;
@@ -437,6 +455,17 @@ class SharedFileWalkTest {
                         "the step takes down " + working);
             }
             return true;
+        }
+
+        /// Returns true if an upgrade has failed, and the active node works with the old build although the new one is set.
+        private boolean fellBack() {
+            return state.history() == History.MOVED
+                    && state.set().equals(OLD)
+                    && cluster.working().contains("bao-0 docs-0/")
+                    && cluster.snapshot().mounts().stream()
+                            .allMatch(m ->
+                                    OLD.equals(m.running())
+                                            && m.configuredVersion().equals(NEW.version()));
         }
 
         /// A restart makes a note of a connection's failure. That names the reload which tells how it is.
@@ -607,6 +636,6 @@ class SharedFileWalkTest {
                 "",
                 BROKEN.stream().limit(3).collect(Collectors.joining("\n")),
                 BROKEN.size() + " times");
-        assertEquals(1764, walked);
+        assertEquals(1800, walked);
     }
 }

@@ -24,6 +24,7 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.RestoredFiles;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -260,9 +261,9 @@ public record RunSeries(List<ReloadRun> runs) {
     /// and nobody has set one of them otherwise.
     public boolean explains(List<Assessed> mounts, Assessment now) {
         Set<MountLocation> failed = open(now).map(FailedReload::mount).collect(Collectors.toSet());
-        if (mounts.stream()
-                .anyMatch(a ->
-                        (a.down() || a.failed() || a.unknown()) && failed.contains(a.location()))) {
+        List<Assessed> hit = mounts.stream().filter(a -> failed.contains(a.location())).toList();
+        if (hit.stream().anyMatch(a -> a.down() || a.failed() || a.unknown())
+                || !RestoredFiles.revivedAmong(hit, now).isEmpty()) {
             return true;
         }
         Instant since = now.snapshot().begunAt().minus(FailedReload.RECENT);

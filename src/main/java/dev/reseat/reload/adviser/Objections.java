@@ -17,6 +17,7 @@ import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.RefusedScope;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.text.Plurals;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
@@ -83,12 +84,23 @@ final class Objections {
         }
         Outlook outlook = new Outlook(s, tried);
         if (outlook.hopeless() || outlook.connectionsDown()) {
-            return Optional.of(new Objection.GoingBackIsBetter(Optional.empty()));
+            return Optional.of(new Objection.GoingBackIsBetter(stillSet()));
         }
         return outlook.causeStays()
                 .map(cause ->
                         new Objection.GoingBackIsBetter(
                                 Optional.of("The cause is still there. " + cause)));
+    }
+
+    /// Says why mounts that work have to go back.
+    private Optional<String> stillSet() {
+        List<String> mounts = s.restored().stream().map(a -> a.mount().path().value()).toList();
+        if (mounts.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "The old build runs again, but the failed version is still set. So the next restart can take %s down."
+                        .formatted(Plurals.some(mounts)));
     }
 
     /// Lists the objections to a step. If its plan can't be sent, that is the only one.

@@ -26,10 +26,13 @@ record Outlook(Situation s, List<TriedStep> tried) {
                 && tried.stream().anyMatch(t -> t.step().equals(step) && t.unopposed());
     }
 
-    /// Returns true if the version works nowhere, or if its repair has failed too.
+    /// Returns true if the version works nowhere, if its repair has failed too, or if the user has put the old file back.
     boolean hopeless() {
         return !onlyTainted()
-                && ((s.versionWorksNowhere() && !onlyUnsaved()) || failedTwice() || needsOldFile());
+                && ((s.versionWorksNowhere() && !onlyUnsaved())
+                        || failedTwice()
+                        || needsOldFile()
+                        || !s.restored().isEmpty());
     }
 
     /// Until the new build is hopeless, that way back has an objection.

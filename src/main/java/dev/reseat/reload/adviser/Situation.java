@@ -29,6 +29,7 @@ import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.RestoredFiles;
 import dev.reseat.vault.traits.ServerTraits;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -56,6 +57,7 @@ final class Situation {
     private final ConnectionResults connections;
     private final List<PlannedMount> moved;
     private final List<FailedReplacement> replacements;
+    private final List<Assessed> restored;
     private final FailedAttempts attempts;
     private final Optional<Outage> outage;
 
@@ -79,6 +81,7 @@ final class Situation {
                         .orElse(new ConnectionResults(List.of(), List.of()));
         this.moved = series.map(WayBack::moved).orElse(List.of());
         this.replacements = series.map(s -> FailedReplacement.of(s, now)).orElse(List.of());
+        this.restored = moved.isEmpty() ? List.of() : RestoredFiles.revivedAmong(mounts, now);
         this.attempts =
                 new FailedAttempts(
                         series.map(s ->
@@ -267,6 +270,11 @@ final class Situation {
         }
         return !mounts.isEmpty()
                 && mounts.stream().allMatch(a -> StateRules.hasLostItsVersion(a, this));
+    }
+
+    /// Lists the mounts that a move has taken down on the active node, and that work there again because the old file is restored.
+    List<Assessed> restored() {
+        return restored;
     }
 
     /// The failures and lost answers that no success has followed.

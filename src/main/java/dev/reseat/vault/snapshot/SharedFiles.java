@@ -162,6 +162,18 @@ public final class SharedFiles {
                 .isPresent();
     }
 
+    /// Returns true if Reseat knows nothing newer about a row's file at a node than the failure of a rival. A version that was
+    /// registered since may have taken the file, and a later start may show that it has changed again.
+    boolean nothingSince(Plugin failed, Plugin row, String node, NodeAddress asked) {
+        boolean noNewRival =
+                rivals(row).getFirst().equals(failed)
+                        || startsAt(row, node, asked).anyMatch(start -> isOf(start, failed));
+        return noNewRival
+                && evidence(row, node, asked)
+                        .filter(start -> start.ran() != isOf(start, row))
+                        .isEmpty();
+    }
+
     private boolean isOf(FileStart start, Plugin row) {
         return sameProgram(row, row(start).orElseThrow());
     }

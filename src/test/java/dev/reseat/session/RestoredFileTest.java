@@ -1,0 +1,156 @@
+package dev.reseat.session;
+
+import static dev.reseat.fakes.Plans.NEW;
+import static dev.reseat.fakes.Plans.OLD;
+import static dev.reseat.reload.Check.Code.FILE_REPLACED;
+import static dev.reseat.session.AdvisedCluster.kinds;
+import static dev.reseat.session.AdvisedCluster.overrides;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.RecordedCalls;
+import dev.reseat.reload.Check;
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.ReloadChoice.Pinning;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.advice.NextStep.Kind;
+import dev.reseat.reload.advice.WayBack;
+import dev.reseat.reload.adviser.ManualStep;
+import dev.reseat.reload.adviser.NextSteps;
+import dev.reseat.reload.adviser.NextSteps.Offer;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.traits.ServerTraits;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A new build has overwritten the file of the old one, and can't start for `docs-0/`.
+class RestoredFileTest {
+    private static final String MOUNT = "docs-0/";
+
+    private static AdvisedCluster overwritten(ServerTraits server, int mounts) {
+        AdvisedCluster site = new AdvisedCluster(server, mounts);
+        site.cluster.putFile(NEW);
+        site.cluster.fail(NEW, MOUNT, "bao-0", "bao-1", "bao-2");
+        return site;
+    }
+
+    /// The move of that mount fails on Vault, and the user puts the old file back.
+    private static AdvisedCluster restored(int mounts) throws Exception {
+        AdvisedCluster site = overwritten(Example.VAULT_1_20, mounts);
+        site.send(site.planFor(MOUNT, NEW));
+        assertEquals(Set.of(), site.cluster.working());
+        site.cluster.putFile(OLD);
+        assertEquals(List.of(), site.cluster.broken());
+        return site;
+    }
+
+    private static ReloadPlan back(AdvisedCluster site) {
+        NextStep back =
+                NextStep.back(
+                        List.of(new MountPath(MOUNT)),
+                        new WayBack.To(OLD.version(), Pinning.KEEP),
+                        site.cluster.snapshot());
+        return site.session().plan(ChoiceBuilder.of(back, Pace.CAREFUL));
+    }
+
+    private static void assertGoesBack(AdvisedCluster site) throws Exception {
+        assertEquals(Kind.GO_BACK, site.recommended().kind());
+        ReloadPlan plan = site.plan(site.recommended());
+        assertEquals(List.of(), overrides(plan));
+        site.send(plan);
+        site.cluster.bringBack("bao-0");
+        assertEquals(List.of(), site.cluster.broken());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3})
+    void goingBackIsRecommendedAndTheRetryOnlyOffered(int daysLater) throws Exception {
+        AdvisedCluster site = restored(1);
+        site.pass(Duration.ofDays(daysLater));
+
+        NextSteps steps = site.advice();
+        assertEquals(
+                List.of(Kind.GO_BACK, Kind.RETRY),
+                steps.offers().stream().map(Offer::kind).toList());
+        assertTrue(kinds(steps.first()).contains(ManualStep.Kind.CHECK_FILES));
+        assertTrue(steps.notes().toString().contains("the next restart can take docs-0/ down"));
+        assertGoesBack(site);
+    }
+
+    @Test
+    void aNeighborThatNeedsTheSameFileDoesNotStopTheWayBack() throws Exception {
+        assertGoesBack(restored(2));
+    }
+
+    @Test
+    void aPlainMoveKeepsItsWarnings() throws Exception {
+        ReloadPlan move = restored(2).planFor(MOUNT, OLD);
+        assertTrue(move.says(FILE_REPLACED) && move.says(Check.Code.NEIGHBOR_CANNOT_START));
+    }
+
+    @Test
+    void aFailureOnAStandbyShowsNothingAboutTheFileOfTheActiveNode() throws Exception {
+        AdvisedCluster site = overwritten(Example.BAO_2_7, 1);
+        site.cluster.tune(MOUNT, NEW.version());
+        site.send(site.planFor(MOUNT, null, "bao-1"));
+        assertEquals(List.of("bao-1 docs-0/"), site.cluster.broken());
+
+        assertTrue(back(site).says(FILE_REPLACED));
+    }
+
+    @Test
+    void aLostAnswerIsNoFailure() throws Exception {
+        AdvisedCluster site = overwritten(Example.VAULT_1_20, 1);
+        site.cluster.refuse(2, RecordedCalls.LOST);
+        site.send(site.plan(ReloadScope.LOCAL, NEW.version()));
+        assertEquals(1, site.session().read().failures().unanswered().size());
+
+        assertTrue(back(site).says(FILE_REPLACED));
+    }
+
+    @Test
+    void aVersionThatWasRegisteredSinceMayHaveTakenTheFile() throws Exception {
+        AdvisedCluster site = restored(1);
+        site.cluster.register(Example.build("v3.0.0"));
+
+        assertTrue(back(site).says(FILE_REPLACED));
+    }
+
+    @Test
+    void aHigherVersionFromBeforeTheFailureChangesNothing() throws Exception {
+        AdvisedCluster site = overwritten(Example.VAULT_1_20, 1);
+        site.cluster.register(Example.build("v3.0.0"));
+        site.send(site.planFor(MOUNT, NEW));
+        site.cluster.putFile(OLD);
+
+        assertGoesBack(site);
+    }
+
+    @Test
+    void anotherBinaryUnderTheSameVersionHasNotFailed() throws Exception {
+        AdvisedCluster site = restored(1);
+        site.cluster.unregister(NEW);
+        site.cluster.register(new PluginBuild(NEW.version(), Example.build("v3.0.0").sha256()));
+
+        assertTrue(back(site).says(FILE_REPLACED));
+    }
+
+    @Test
+    void aFileThatHasNeverArrivedIsNotTakenForARestoredOne() throws Exception {
+        AdvisedCluster site = new AdvisedCluster(Example.VAULT_1_20, 1);
+        site.cluster.putFile(OLD);
+        site.send(site.planFor(MOUNT, NEW));
+
+        assertFalse(site.advice().notes().toString().contains("runs again"));
+        assertGoesBack(site);
+    }
+}
