@@ -269,6 +269,9 @@ final class ChangeWorkflow {
             skipRehearsal(unclear.get());
             rehearses = false;
         }
+        if (rehearses) {
+            session.rehearsalRisk().ifPresent(risk -> out.say(Tone.WARNING, risk));
+        }
         return new Reviewed(plan, rehearses);
     }
 

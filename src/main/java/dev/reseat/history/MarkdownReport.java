@@ -342,7 +342,9 @@ final class MarkdownReport {
                 + ", answered "
                 + time.format(r.at())
                 + ": "
-                + ended(r.answer());
+                + (r.expectedRedirect(run.plan())
+                        ? "status " + EventText.EXPECTED_REDIRECT + "."
+                        : ended(r.answer()));
     }
 
     private void otherMounts() {

@@ -223,7 +223,16 @@ public sealed interface ReloadEvent {
     ///
     /// @param request method and path
     record Requested(long number, Instant at, NodeAddress asked, String request, Answer answer)
-            implements ReloadEvent {}
+            implements ReloadEvent {
+        /// Returns true for the redirect that a rehearsal expects when it sends a standby the request for its mount.
+        public boolean expectedRedirect(ReloadPlan plan) {
+            return plan.choice().target() instanceof ReloadTarget.Rehearsal rehearsal
+                    && (request + "/").endsWith(rehearsal.mount().value())
+                    && !asked.equals(PlannedNode.activeOf(plan.nodes()).asked())
+                    && answer instanceof Answer.Refused refused
+                    && refused.redirected();
+        }
+    }
 
     /// The result of a rehearsal at a node.
     ///

@@ -825,6 +825,11 @@ public final class Session {
         return rehearsalAllowed(plan) && WayBackChecks.risksWorkingMount(newest(), plan);
     }
 
+    /// Returns the sentence that the user reads before confirming a rehearsal. Empty if none is needed.
+    public Optional<String> rehearsalRisk() {
+        return Optional.ofNullable(newest).map(Assessment::snapshot).flatMap(Rehearsal::risk);
+    }
+
     /// Checks an ended run again. Changes nothing. Blocks.
     ///
     /// @return the events to append; none if the run was on another cluster

@@ -41,6 +41,9 @@ public final class PluginErrorGuide {
     public static final String REDIRECTED =
             "the standby pointed to the active node instead of starting the plugin";
 
+    /// Stands for the wrong sum that a rehearsal infers, because the running build has just started from the same file.
+    public static final String HOLDS_RUNNING_BUILD = "its file still holds the build that runs";
+
     /// An explanation of a server's words.
     ///
     /// @param cause one sentence
@@ -81,6 +84,8 @@ public final class PluginErrorGuide {
         LACKS_PROGRAM,
         /// The file has another sum than the catalog.
         OTHER_SUM,
+        /// The node's catalog lacks the row.
+        UNREGISTERED,
         /// The program has started, and reports a trouble of its own.
         PLUGINS_OWN,
         /// The program has passed the check of its sum, and has ended.
@@ -128,6 +133,12 @@ public final class PluginErrorGuide {
                                     "Most often, the plugin writes as it starts, which a standby can’t.",
                                     "Reload the active node first. If that was done, use a build that doesn’t write on standbys. Until then, a restart of {node} brings the mount back, but uninitialized.")
                             .is(Fault.PLUGINS_OWN),
+                    // seen on OpenBao 2.7.2
+                    new Known(
+                                    HOLDS_RUNNING_BUILD,
+                                    "Both versions share one file, and on {node} it still holds the build that runs.",
+                                    "Replace the file there, and compare its sha256 on each node.{pods}")
+                            .is(Fault.OTHER_SUM),
                     // signal(7)
                     new Known(
                             "signal: killed",
@@ -320,10 +331,11 @@ public final class PluginErrorGuide {
                             "Set plugin_directory in its configuration and restart the server."),
                     // seen on OpenBao 2.6.2 and 2.7.2
                     new Known(
-                            "plugin not found in the catalog|failed to find \\w+ plugin|no plugin found"
-                                    + "|unknown backend type",
-                            "{build} isn’t registered.",
-                            "Register it ({cli} plugin register), or reload the mount with a version that the catalog has."),
+                                    "plugin not found in the catalog|failed to find \\w+ plugin|no plugin found"
+                                            + "|unknown backend type",
+                                    "{build} isn’t registered.",
+                                    "Register it ({cli} plugin register), or reload the mount with a version that the catalog has.")
+                            .is(Fault.UNREGISTERED),
                     // hashicorp/vault#23159; seen on OpenBao 2.6.2
                     new Known(
                                     "cannot write to storage during setup",
@@ -418,6 +430,16 @@ public final class PluginErrorGuide {
     /// Returns true if the cure is the very file that the catalog names, and not another build.
     public static boolean needsRegisteredFile(String words) {
         return fileMissing(words) || wrongSum(words);
+    }
+
+    /// Returns true if the node has found no catalog row to start.
+    public static boolean unregistered(String words) {
+        return is(Fault.UNREGISTERED, words);
+    }
+
+    /// Returns true for Reseat's own conclusion, which must not be quoted as a server's message.
+    public static boolean inferred(String words) {
+        return words.equals(HOLDS_RUNNING_BUILD);
     }
 
     public static boolean wrongSum(String words) {

@@ -194,7 +194,8 @@ class CommandRunsTest {
         CommandUser user = at(SimulatedServer.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING);
         Result failed =
                 user.json("reload --due --yes --accept FAILS_ON_NODE --rehearse --pace one-by-one")
-                        .ends(3);
+                        .ends(3)
+                        .says("a rehearsal can make a standby restart");
         assertFalse(failed.err().contains("--continue"), "bao-3 is known to lack the program");
         assertFalse(user.run("reload --due --yes").ends(3).out().contains("Nothing needs"));
         started.getLast().copyPrograms("bao-3");

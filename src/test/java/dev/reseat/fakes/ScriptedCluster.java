@@ -33,6 +33,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BiFunction;
@@ -71,6 +72,8 @@ public final class ScriptedCluster extends PartialCluster {
     private @Nullable ClusterSnapshot lists;
     private final CountDownLatch arrived = new CountDownLatch(1);
     private Runnable beforeAnswer = () -> {};
+    private volatile BiFunction<String, PlannedRequest, Optional<Answer>> intercepts =
+            (_, _) -> Optional.empty();
     private Reads reads = (_, _, since) -> own(since == null ? Plans.OLD : Plans.NEW);
     private Part<Catalog> versions = Example.known(new Catalog(List.of(), List.of()));
     private Programs programs =
@@ -186,6 +189,12 @@ public final class ScriptedCluster extends PartialCluster {
     /// Sets the next answers in order. Later answers are successful.
     public ScriptedCluster answers(Answer... next) {
         answers.addAll(List.of(next));
+        return this;
+    }
+
+    /// Answers some requests by their node's name, without taking one of the [#answers].
+    public ScriptedCluster intercepts(BiFunction<String, PlannedRequest, Optional<Answer>> script) {
+        intercepts = script;
         return this;
     }
 
@@ -331,7 +340,10 @@ public final class ScriptedCluster extends PartialCluster {
         }
         arrived.countDown();
         beforeAnswer.run();
-        Answer answer = answers.isEmpty() ? RecordedCalls.DONE : answers.poll();
+        Answer answer =
+                intercepts
+                        .apply(name(node), request)
+                        .orElseGet(() -> answers.isEmpty() ? RecordedCalls.DONE : answers.poll());
         if (!(answer instanceof Answer.Refused)) {
             execute(node, request);
         }

@@ -2,6 +2,7 @@ package dev.reseat.practice;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.practice.state.Node;
 import dev.reseat.practice.state.PluginFile;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Global reloads that one standby of OpenBao 2.7.2 can't follow, so that its core restarts.
+/// Global reloads and new mounts that one standby of OpenBao 2.7.2 can't follow, so that its core restarts.
 @Execution(ExecutionMode.CONCURRENT)
 class CoreRestartTest extends OnPracticeCluster {
     private static final String CORP = "{\"mounts\":[\"auth/corp/\"],\"scope\":\"global\"}";
@@ -116,5 +117,28 @@ class CoreRestartTest extends OnPracticeCluster {
 
         assertEquals(200, probe(failing, "auth/corp/").status());
         assertEquals(404, probe(failing, "auth/corp-ci/").status());
+    }
+
+    private Asker.Reply mount(Node node) {
+        return asker.ask(
+                "POST",
+                node.address(),
+                "sys/auth/new",
+                "{\"type\":\"corp-sso\",\"config\":{\"plugin_version\":\"v0.9.2\"}}",
+                Map.of("X-Vault-Token", cluster.token(), "X-Vault-No-Request-Forwarding", "true"));
+    }
+
+    @Test
+    void aStandbyTellsIfItCanStartANewMountAndRestartsOnlyOnceThatIsMade() {
+        int before = pid(failing, "devices/");
+
+        assertEquals(307, mount(other).status());
+        Asker.Reply refused = mount(failing);
+        assertEquals(400, refused.status());
+        assertTrue(refused.error().contains("no such file"), refused::error);
+        assertEquals(before, pid(failing, "devices/"));
+
+        assertEquals(204, mount(cluster.state().active()).status());
+        assertNotEquals(before, pid(failing, "devices/"));
     }
 }

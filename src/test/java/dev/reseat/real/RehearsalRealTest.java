@@ -2,6 +2,7 @@ package dev.reseat.real;
 
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.MemoryTemporaryMounts;
@@ -13,6 +14,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
+import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
 import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
@@ -94,6 +96,13 @@ class RehearsalRealTest {
                         .data()
                         .propertyStream()
                         .noneMatch(m -> m.getKey().startsWith("reseat-")));
+        assertFalse(
+                cluster.api()
+                        .get("sys/plugins/catalog")
+                        .ok()
+                        .data()
+                        .toString()
+                        .contains(Capabilities.REHEARSAL));
         return outcomes;
     }
 
@@ -143,6 +152,38 @@ class RehearsalRealTest {
                             .contains("checksums did not match"));
         } finally {
             NEW.installInto(missing.pluginDirectory(), wrong.pluginDirectory());
+        }
+    }
+
+    @Test
+    void aRunningBuildThatCannotStartAgainHarmsNoSetOfNodes(RaftCluster cluster) {
+        ServerNode active = cluster.active();
+        ServerNode one = cluster.standbys().getFirst();
+        ServerNode two = cluster.standbys().getLast();
+        for (List<ServerNode> replaced :
+                List.of(
+                        List.of(one),
+                        List.of(two),
+                        List.of(one, two),
+                        List.of(active),
+                        List.of(active, one),
+                        List.of(active, two),
+                        List.of(active, one, two))) {
+            replaced.forEach(n -> OLD.installAlteredInto(n.pluginDirectory()));
+            try (LiveMounts client = new LiveMounts(cluster, List.of("live")).writing()) {
+                Map<String, Outcome> outcomes = rehearse(cluster);
+
+                assertEquals(3, outcomes.size());
+                outcomes.values()
+                        .forEach(o ->
+                                assertTrue(
+                                        o instanceof CannotTell c
+                                                && c.why().contains("is gone from"),
+                                        replaced + ": " + o));
+                assertEquals(List.of(), client.failures());
+            } finally {
+                replaced.forEach(n -> OLD.installInto(n.pluginDirectory()));
+            }
         }
     }
 

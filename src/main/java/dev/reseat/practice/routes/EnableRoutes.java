@@ -6,11 +6,26 @@ import dev.reseat.practice.state.Mount;
 import dev.reseat.practice.state.PluginId;
 import dev.reseat.practice.state.Refused;
 import dev.reseat.practice.state.StartFailed;
+import dev.reseat.practice.state.Trait;
 
 final class EnableRoutes {
     private EnableRoutes() {}
 
+    /// A standby of OpenBao 2.7.2 that can't start the new mount restarts all its plugins.
     static Answer mount(ApiCall call) throws InterruptedException {
+        var mount = start(call);
+        call.mounts().put(mount);
+        for (var node : call.cluster().nodes()) {
+            if (node.backend(mount).dead()
+                    && call.behaviour().has(Trait.STANDBY_RESTARTS_AFTER_FAILURE)) {
+                node.startAnew();
+            }
+        }
+        return JsonAnswers.nothing();
+    }
+
+    /// Starts the plugin of a new mount at one node, and saves nothing.
+    static Mount start(ApiCall call) throws InterruptedException {
         var path = call.mountPath();
         call.mounts()
                 .conflictingWith(path)
@@ -31,9 +46,7 @@ final class EnableRoutes {
         } catch (StartFailed e) {
             throw new Refused(400, e.asReloadSaysIt());
         }
-        call.mounts().put(mount);
-        call.cluster().nodes().forEach(node -> node.backend(mount));
-        return JsonAnswers.nothing();
+        return mount;
     }
 
     private static void refuseBesidePin(String type, String version, PluginId pin) {

@@ -51,6 +51,13 @@ public final class RequestFilter implements Handler {
         var route = ROUTES.stream().filter(r -> r.fits(call)).findFirst().orElseThrow();
         boolean reloads = ReloadRoutes.isReload(call);
         var executing = answersItself(call, route.where()) ? node : cluster.active();
+        if (executing != node
+                && route.where() == Route.Where.ACTIVE_AFTER_START
+                && call.behaviour().has(Trait.STANDBYS_SHOW_THEIR_OWN)
+                && !node.coreRestarts()) {
+            checkToken(call);
+            EnableRoutes.start(route.withParts(call));
+        }
         if (reloads
                 && executing.isActive()
                 && cluster.leadership().due(Leadership.Moment.BEFORE_RELOAD)) {
@@ -74,6 +81,7 @@ public final class RequestFilter implements Handler {
         return node.isActive()
                 || where == Route.Where.ANY_NODE_ANYBODY
                 || (where != Route.Where.ACTIVE_ONLY
+                        && where != Route.Where.ACTIVE_AFTER_START
                         && call.behaviour().has(Trait.STANDBYS_ANSWER)
                         && !node.coreRestarts()
                         && !ReloadRoutes.reachesAll(call));

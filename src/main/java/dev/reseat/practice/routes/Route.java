@@ -1,5 +1,6 @@
 package dev.reseat.practice.routes;
 
+import static dev.reseat.practice.routes.Route.Where.ACTIVE_AFTER_START;
 import static dev.reseat.practice.routes.Route.Where.ACTIVE_ONLY;
 import static dev.reseat.practice.routes.Route.Where.ANY_NODE_ANYBODY;
 import static dev.reseat.practice.routes.Route.Where.STANDBYS_TOO;
@@ -25,7 +26,9 @@ record Route(Pattern pattern, Where where, Action action) {
         /// The active node, and standbys that answer for themselves, without a token.
         STANDBYS_TOO_ANYBODY,
         /// The active node. A standby forwards the request.
-        ACTIVE_ONLY
+        ACTIVE_ONLY,
+        /// The active node. A standby of OpenBao starts the plugin first, and forwards only once it finds that it can't save.
+        ACTIVE_AFTER_START
     }
 
     @FunctionalInterface
@@ -74,7 +77,7 @@ record Route(Pattern pattern, Where where, Action action) {
                 of("update " + mount + "/tune", ACTIVE_ONLY, EnableRoutes::tune),
                 of("read " + mount + "/tune", STANDBYS_TOO, MountRoutes::tuned),
                 of("read " + mount, STANDBYS_TOO, MountRoutes::one),
-                of("update " + mount, ACTIVE_ONLY, EnableRoutes::mount),
+                of("update " + mount, ACTIVE_AFTER_START, EnableRoutes::mount),
                 of("delete " + mount, ACTIVE_ONLY, EnableRoutes::unmount),
                 of("read sys/internal/ui/mounts", STANDBYS_TOO_ANYBODY, MountRoutes::visible),
                 of("read auth/token/lookup-self", STANDBYS_TOO, TokenRoutes::lookup),
@@ -96,11 +99,15 @@ record Route(Pattern pattern, Where where, Action action) {
     }
 
     Answer answer(ApiCall call) throws InterruptedException {
+        return action.answer(withParts(call));
+    }
+
+    ApiCall withParts(ApiCall call) {
         var parts = new HashMap<String, String>();
         var matcher = matcher(call);
         if (matcher.matches()) {
             pattern.namedGroups().keySet().forEach(name -> parts.put(name, matcher.group(name)));
         }
-        return action.answer(call.withParts(parts));
+        return call.withParts(parts);
     }
 }

@@ -19,7 +19,9 @@ import dev.reseat.vault.plugins.PluginProgram;
 import dev.reseat.vault.snapshot.NodeRole;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -33,9 +35,14 @@ final class BuildTrial {
     private final PluginChange change;
     private final PluginBuild first;
     private final BiConsumer<PlannedNode, Outcome> publish;
+    private final PlannedNode active;
     private final List<PlannedNode> reached;
     private final List<PlannedNode> waiting;
     private final List<PlannedNode> untried = new ArrayList<>();
+
+    /// The standbys that have just started the first build from their file.
+    private final List<PlannedNode> startedFirst = new ArrayList<>();
+
     private @Nullable PluginProgram firstProgram;
     private @Nullable PluginProgram program;
 
@@ -51,6 +58,7 @@ final class BuildTrial {
         // Only standbys restart when a new mount doesn't start. The active node just refuses it.
         this.first = cluster.traits().othersRunPlugins() ? change.from() : change.to();
         this.publish = publish;
+        this.active = PlannedNode.activeOf(nodes);
         this.reached = new ArrayList<>(nodes);
         this.waiting = new ArrayList<>(nodes);
     }
@@ -146,29 +154,29 @@ final class BuildTrial {
             if (alone() && PluginProgram.missing(words)) {
                 List.copyOf(waiting).forEach(node -> end(node, new WouldFail(words)));
             }
-            refused(words);
+            endAll(words);
             return;
         }
-        Answer mounted = requests.mount();
         if (alone()) {
+            Answer mounted = requests.mount();
             List.copyOf(waiting).forEach(node -> end(node, outcome(mounted, requests, node)));
             return;
         }
-        error = TemporaryMountRequests.error(mounted);
-        if (error.isPresent()) {
-            refused(error.get());
+        Map<PlannedNode, Answer> objections = mount(requests);
+        if (!objections.isEmpty()) {
+            refused(objections);
             return;
         }
         // A node that learns of the mount and its new version at once would start only the new
         // version. If that fails, the node restarts.
         error =
                 requests.awaitStarted(reached)
-                        .map(this::ofFirstBuild)
+                        .map(w -> PluginErrorGuide.wrongSum(w) ? FirstBuildText.fileGone(first) : w)
                         .or(() ->
                                 requests.register(mount.tried(), after)
                                         .map(w -> PluginProgram.missing(w) ? ACTIVE_FIRST : w));
         if (error.isPresent()) {
-            endAll(error.get());
+            cannotBegin(error.get());
             return;
         }
         // Only the active node can migrate the data that the standbys need.
@@ -178,17 +186,62 @@ final class BuildTrial {
         }
     }
 
-    /// Ends the trial because the active node refuses the first build. No standby gets the mount then, so none can show its own
-    /// file, and this error counts for all that answer.
-    private void refused(String error) {
-        endAll(ofFirstBuild(error));
-        reached.forEach(node -> firstBuildFailed(node, error));
+    /// Creates the mount, unless a node objects. The standbys are asked first, because one that can't start a new mount restarts all
+    /// its plugins. One that [#prepare] hasn't reached isn't asked, because it can redirect without a start.
+    ///
+    /// @return the answers of the nodes that object; empty if the mount exists
+    private Map<PlannedNode, Answer> mount(TemporaryMountRequests requests) {
+        Map<PlannedNode, Answer> objections = new LinkedHashMap<>();
+        for (PlannedNode standby : reached.stream().filter(n -> !n.equals(active)).toList()) {
+            Answer answer = requests.mountAt(standby);
+            if (requests.madeBy(answer)) {
+                return Map.of();
+            }
+            if (answer instanceof Answer.Refused refused && refused.redirected()) {
+                startedFirst.add(standby);
+            } else {
+                objections.put(standby, answer);
+            }
+        }
+        if (!objections.isEmpty()) {
+            return objections;
+        }
+        Answer mounted = requests.mount();
+        return mounted instanceof Answer.Done ? Map.of() : Map.of(active, mounted);
     }
 
-    /// Notes why a node can't start the first build. A standby tells that only when the mount is about to be removed.
+    /// A replaced file counts for the node that reports it. It counts for the active node too, which isn't asked after an objection.
+    private void refused(Map<PlannedNode, Answer> objections) {
+        String why = FirstBuildText.of(first, objections);
+        cannotBegin(why);
+        objections.forEach((node, answer) -> {
+            if (FirstBuildText.wrongSum(answer)) {
+                noteReplacedFile(node, why);
+                noteReplacedFile(active, why);
+            }
+        });
+    }
+
+    /// A file holds one build. So with a shared file, the new one fails wherever the first one has just started.
+    private void cannotBegin(String why) {
+        for (PlannedNode standby : startedFirst) {
+            if (sharesFile() && waiting.contains(standby)) {
+                end(standby, new WouldFail(PluginErrorGuide.HOLDS_RUNNING_BUILD));
+            }
+        }
+        endAll(why);
+    }
+
+    /// Notes why a node can't start the first build. A standby that got the mount unasked tells that only before its removal.
     void firstBuildFailed(PlannedNode node, String error) {
-        if (untried.contains(node) && sharesFile() && PluginErrorGuide.wrongSum(error)) {
-            publish.accept(node, new CannotTell(ofFirstBuild(error), true));
+        if (PluginErrorGuide.wrongSum(error)) {
+            noteReplacedFile(node, FirstBuildText.fileGone(first));
+        }
+    }
+
+    private void noteReplacedFile(PlannedNode node, String why) {
+        if (untried.contains(node) && sharesFile()) {
+            publish.accept(node, new CannotTell(why, true));
         }
     }
 
@@ -197,14 +250,6 @@ final class BuildTrial {
                 && program != null
                 && firstProgram.command().equals(program.command())
                 && !firstProgram.sha256().equals(program.sha256());
-    }
-
-    /// Keeps an error of the build that runs now from reading like one of the new build.
-    private String ofFirstBuild(String error) {
-        return !alone() && PluginErrorGuide.wrongSum(error)
-                ? "a rehearsal begins with %s, which runs now, and the file of that build is gone from at least one node. The others may still have it. Compare the sha256 on each node instead"
-                        .formatted(first.label())
-                : error;
     }
 
     private Outcome tryAt(PlannedNode node, TemporaryMount mount, TemporaryMountRequests requests) {

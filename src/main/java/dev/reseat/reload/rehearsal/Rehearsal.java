@@ -16,6 +16,7 @@ import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.ServerTraits;
 import java.io.IOException;
@@ -65,6 +66,16 @@ public final class Rehearsal {
                 : Optional.of(
                         "You can’t rehearse on %s, because it could interrupt live mounts."
                                 .formatted(traits.label()));
+    }
+
+    /// Returns the harm that asking the standbys first can't rule out, as a sentence. Empty if no standby runs plugins.
+    public static Optional<String> risk(ClusterSnapshot now) {
+        if (!now.traits().othersRunPlugins()
+                || now.nodes().known().orElse(List.of()).stream().allMatch(Node::active)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "If the running build writes or fails while it initializes, a rehearsal can make a standby restart all its plugins.");
     }
 
     /// Tries each new build of a plan on each node. The trial has no environment variables, because the catalog doesn't reveal them.
@@ -121,8 +132,7 @@ public final class Rehearsal {
         if (outcome instanceof WouldFail(String words)
                 && !TrialText.aboutFile(words)
                 && hasVariables.test(change)) {
-            return new CannotTell(
-                    "it didn’t start without its environment variables, which a rehearsal can’t pass on");
+            return CannotTell.WITHOUT_VARIABLES;
         }
         return outcome;
     }

@@ -40,6 +40,11 @@ public record RehearsalResult(List<Trial> trials, String left) {
             return outcome instanceof Fails f && PluginErrorGuide.wrongSum(f.words());
         }
 
+        /// Returns true if the build is known to fail, although the node hasn't tried it.
+        boolean inferred() {
+            return outcome instanceof Fails f && PluginErrorGuide.inferred(f.words());
+        }
+
         /// Returns true if it tells whether the build starts.
         public boolean decided() {
             return fails() || outcome instanceof Starts;
@@ -61,7 +66,7 @@ public record RehearsalResult(List<Trial> trials, String left) {
 
     /// It doesn't start on the node.
     public sealed interface Fails extends Outcome {
-        /// The server's own.
+        /// The server's own, or those of [PluginErrorGuide] that stand for them.
         String words();
     }
 
@@ -76,8 +81,17 @@ public record RehearsalResult(List<Trial> trials, String left) {
     /// @param why a clause for the user
     /// @param fileReplaced true if the file that both builds share no longer holds the running one, so it may hold the new one
     public record CannotTell(String why, boolean fileReplaced) implements Outcome {
+        static final CannotTell WITHOUT_VARIABLES =
+                new CannotTell(
+                        "it didn’t start without its environment variables, which a rehearsal can’t pass on");
+
         public CannotTell(String why) {
             this(why, false);
+        }
+
+        /// Returns true if the file has been replaced, or has passed the check of its sum.
+        boolean endsWrongSum() {
+            return fileReplaced || equals(WITHOUT_VARIABLES);
         }
     }
 
@@ -115,14 +129,17 @@ public record RehearsalResult(List<Trial> trials, String left) {
                 .orElse(now);
     }
 
-    /// Returns a copy that keeps the earlier results of each build that no node could try now, and says so. A wrong sum ends
-    /// where its file was replaced, because no rehearsal can begin after that.
+    /// Returns a copy that keeps the earlier results of each build that no node could try now, and says so. A wrong sum stays
+    /// until an answer ends it for its node, whatever the other nodes could try.
     public RehearsalResult keeping(List<Trial> earlier) {
         if (trials.isEmpty()) {
             return new RehearsalResult(earlier, left);
         }
         List<PluginChange> tried =
-                trials.stream().filter(Trial::decided).map(Trial::change).toList();
+                trials.stream()
+                        .filter(t -> t.decided() && !t.inferred())
+                        .map(Trial::change)
+                        .toList();
         RehearsalResult kept = this;
         String note = "";
         for (Trial now : trials) {
@@ -130,14 +147,18 @@ public record RehearsalResult(List<Trial> trials, String left) {
                     earlier.stream()
                             .filter(t -> t.decided() && t.isAbout(now.change(), now.node()))
                             .findFirst();
-            if (before.isPresent()
-                    && !now.change().isIn(tried)
-                    && now.outcome() instanceof CannotTell(String why, boolean fileReplaced)
-                    && !(fileReplaced && before.get().failsOnSum())) {
+            if (before.isEmpty() || !(now.outcome() instanceof CannotTell unknown)) {
+                continue;
+            }
+            boolean triedElsewhere = now.change().isIn(tried);
+            if (before.get().failsOnSum() ? !unknown.endsWrongSum() : !triedElsewhere) {
                 kept = kept.with(before.get());
                 note =
-                        "The last rehearsal couldn’t try %s, so the earlier result stands: %s."
-                                .formatted(now.change().label(), why);
+                        "The last rehearsal couldn’t try %s%s, so the earlier result stands: %s."
+                                .formatted(
+                                        now.change().label(),
+                                        triedElsewhere ? " on " + now.node().name() : "",
+                                        unknown.why());
             }
         }
         return kept.leaving((note + " " + left).strip());

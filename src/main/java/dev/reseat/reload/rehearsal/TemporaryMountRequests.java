@@ -26,6 +26,8 @@ import java.util.Optional;
 final class TemporaryMountRequests {
     private static final Duration LATE = Duration.ofSeconds(15);
     private static final Duration BETWEEN_READINGS = Duration.ofMillis(100);
+    private static final Duration BETWEEN_REQUESTS = Duration.ofSeconds(1);
+    private static final String UNHEARD = "it didn’t hear of the trial within 15 s";
 
     private final Cluster cluster;
     private final RunClock clock;
@@ -90,6 +92,36 @@ final class TemporaryMountRequests {
         return ask(active, mount.mount());
     }
 
+    /// Sends a standby the request for the mount, which it may not forward. It starts the plugin before it finds that it can't save,
+    /// and keeps nothing (seen on OpenBao 2.7.2).
+    Answer mountAt(PlannedNode standby) {
+        // The manual's policy may not read the new catalog row, so the raft index stands for it.
+        Optional<String> lag = awaitData(standby);
+        if (lag.isPresent()) {
+            return new Answer.Refused(0, lag.get(), "nothing was sent");
+        }
+        Duration until = clock.elapsed().plus(LATE);
+        while (true) {
+            Answer answer = ask(standby.asked(), mount.mount().unforwarded());
+            // Other storage has no index. Without the row, the standby has started nothing.
+            if (!(answer instanceof Answer.Failed failed
+                    && PluginErrorGuide.unregistered(failed.words()))) {
+                return answer;
+            }
+            if (clock.elapsed().compareTo(until) > 0) {
+                return new Answer.Refused(failed.status(), UNHEARD, "it has no such plugin");
+            }
+            clock.pause(BETWEEN_REQUESTS);
+        }
+    }
+
+    /// Returns true if a standby's request has made the mount, as it does behind a proxy that drops the header.
+    boolean madeBy(Answer answer) {
+        return answer instanceof Answer.Done
+                || (answer instanceof Answer.Lost
+                        && cluster.readMount(active, mount.path()) instanceof MountReading.Own);
+    }
+
     /// Waits until the mount serves on each node. Returns why it doesn't. Any change before that makes a standby restart its
     /// core, because it then creates the mount twice (OpenBao 2.7.2).
     Optional<String> awaitStarted(List<PlannedNode> all) {
@@ -130,15 +162,13 @@ final class TemporaryMountRequests {
             }
             if (clock.elapsed().compareTo(until) > 0) {
                 return Optional.of(
-                        seen instanceof MountReading.NotReadable r
-                                ? r.why().brief()
-                                : "it didn’t hear of the trial within 15 s");
+                        seen instanceof MountReading.NotReadable r ? r.why().brief() : UNHEARD);
             }
             clock.pause(BETWEEN_READINGS);
         }
     }
 
-    /// Waits until a standby has what the plugin has migrated on the active node. Returns why it hasn't.
+    /// Waits until a standby has what the active node has saved, such as a plugin's migration. Returns why it hasn't.
     Optional<String> awaitData(PlannedNode node) {
         if (node.asked().equals(active)) {
             return Optional.empty();
@@ -166,7 +196,7 @@ final class TemporaryMountRequests {
         }
         Answer answer = ask(node.asked(), mount.reload().unforwarded());
         if (answer instanceof Answer.Refused refused
-                && refused.status() == 307
+                && refused.redirected()
                 && probe(node) instanceof Probe.Down) {
             return new Answer.Failed(307, PluginErrorGuide.REDIRECTED, List.of());
         }

@@ -24,6 +24,7 @@ import dev.reseat.vault.traits.Product;
 import dev.reseat.vault.traits.ServerTraits;
 import dev.reseat.vault.traits.ServerTraits.AfterFailure;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -240,7 +241,7 @@ public final class TrialText {
     }
 
     static boolean aboutFile(String words) {
-        return FILE.matcher(words).find();
+        return FILE.matcher(words).find() || PluginErrorGuide.wrongSum(words);
     }
 
     /// Returns true if the program may have started, and failed only while it made its backend.
@@ -248,11 +249,27 @@ public final class TrialText {
         return !aboutFile(words) && !ENDED.matcher(words).find();
     }
 
+    /// Returns the sentences that qualify some failed starts, each once.
+    static List<String> caveats(Collection<String> errors) {
+        List<String> sentences = new ArrayList<>();
+        if (!errors.stream().allMatch(TrialText::aboutFile)) {
+            sentences.add(NO_ENVIRONMENT.strip());
+        }
+        if (errors.stream().anyMatch(TrialText::mayLeaveProcess)) {
+            sentences.add(PROCESS_LEFT.strip());
+        }
+        return sentences;
+    }
+
+    static String shortened(String words) {
+        String flat = OneLine.of(words);
+        return flat.length() > QUOTED ? flat.substring(0, QUOTED) + "…" : flat;
+    }
+
     /// Explains a server's words, or quotes their beginning.
     public static String explained(
             String words, Product product, List<String> nodes, NodeAddress node) {
-        String flat = OneLine.of(words);
-        String quoted = flat.length() > QUOTED ? flat.substring(0, QUOTED) + "…" : flat;
+        String quoted = shortened(words);
         return PluginErrorGuide.explain(
                                 words,
                                 product,

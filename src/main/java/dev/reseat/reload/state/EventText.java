@@ -18,6 +18,9 @@ import java.util.List;
 
 /// Describes an event in one line. The window, the tour and the reports use the same text.
 public final class EventText {
+    /// Describes a [ReloadEvent.Requested#expectedRedirect].
+    public static final String EXPECTED_REDIRECT = "307, so the running build starts there";
+
     private EventText() {}
 
     /// Tone of an event, for the color of its dot.
@@ -61,6 +64,8 @@ public final class EventText {
                     e.node().isEmpty() ? "No node took over" : e.node() + " is active now";
             case ReloadEvent.CheckedAgain e -> "Checked again: " + checkedAgain(e, plan);
             case ReloadEvent.Requesting e -> e.request() + " saved, not sent yet";
+            case ReloadEvent.Requested e when e.expectedRedirect(plan) ->
+                    e.request() + ": " + name(e.asked(), plan) + " answered " + EXPECTED_REDIRECT;
             case ReloadEvent.Requested e ->
                     e.request() + ": " + answer(name(e.asked(), plan), e.answer());
             case ReloadEvent.Tried e -> tried(e, plan);
@@ -286,7 +291,8 @@ public final class EventText {
             case ReloadEvent.Intended _, ReloadEvent.Sent _, ReloadEvent.Listed _ -> Weight.PLAIN;
             case ReloadEvent.Answered e -> weight(e.answer());
             case ReloadEvent.Requesting _ -> Weight.PLAIN;
-            case ReloadEvent.Requested e -> weight(e.answer());
+            case ReloadEvent.Requested e ->
+                    e.expectedRedirect(plan) ? Weight.PLAIN : weight(e.answer());
             case ReloadEvent.Tried e ->
                     e.result() instanceof Probe.Serves ? Weight.GOOD : weight(e.result());
             case ReloadEvent.Read e -> plan.traits().failed(e.build()) ? Weight.BAD : Weight.PLAIN;

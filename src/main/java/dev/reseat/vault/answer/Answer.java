@@ -49,6 +49,11 @@ public sealed interface Answer {
         public boolean held() {
             return status == 200;
         }
+
+        /// Returns true if a standby has pointed to the active node.
+        public boolean redirected() {
+            return status == 307;
+        }
     }
 
     /// The result is unknown: the connection broke, timed out, or something other than the server answered.

@@ -2,9 +2,11 @@ package dev.reseat.reload.rehearsal;
 
 import static dev.reseat.fakes.Example.BAO_2_4;
 import static dev.reseat.fakes.Example.BAO_2_7;
+import static dev.reseat.fakes.LivingCluster.REDIRECT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
@@ -14,12 +16,15 @@ import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.ScriptedCluster;
 import dev.reseat.fakes.Trials;
+import dev.reseat.history.RunReports;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.ReportFormat;
 import dev.reseat.reload.plan.CheckedPlans;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
@@ -27,6 +32,8 @@ import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
+import dev.reseat.reload.state.EventText;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Tunnel;
@@ -53,10 +60,16 @@ import dev.reseat.vault.traits.TraitsTable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RehearsalTest {
     private static final NodeAddress HERE = new NodeAddress("https://bao-0.example.com:8200");
@@ -75,9 +88,26 @@ class RehearsalTest {
     private final ScriptedCluster cluster = new ScriptedCluster(plan, clock);
 
     RehearsalTest() {
+        standbysAnswer(REDIRECT, REDIRECT);
         cluster.programs((_, version) -> program(version))
                 .reads((_, mount, _) ->
                         new MountReading.Own(configured(), configured().version(), "x_" + mount));
+    }
+
+    /// Sets the answers of `bao-1` and `bao-2` to the request for the mount.
+    private void standbysAnswer(Answer first, Answer second) {
+        standbysAnswer(node -> node.equals("bao-1") ? first : second);
+    }
+
+    private void standbysAnswer(Function<String, Answer> answer) {
+        cluster.intercepts((node, request) ->
+                request.forbidsForwarding() && request.path().startsWith("/v1/sys/mounts/")
+                        ? Optional.of(answer.apply(node))
+                        : Optional.empty());
+    }
+
+    private static Answer failed(String words) {
+        return new Answer.Failed(400, words, List.of());
     }
 
     private static Part<PluginProgram> program(String version) {
@@ -198,6 +228,8 @@ class RehearsalTest {
         assertEquals(
                 List.of(
                         "bao-0 POST plugins/catalog/secret/x old",
+                        "bao-1 POST mounts/x old",
+                        "bao-2 POST mounts/x old",
                         "bao-0 POST mounts/x old",
                         "bao-0 POST plugins/catalog/secret/x new",
                         "bao-0 POST mounts/x/tune new",
@@ -218,7 +250,7 @@ class RehearsalTest {
         cluster.nodes(() -> Example.known(Example.threeNodes().reversed()));
         run();
 
-        assertEquals("bao-0 POST plugins/reload/backend", sent().get(4));
+        assertEquals("bao-0 POST plugins/reload/backend", sent().get(6));
         assertEquals(
                 List.of(false, true, true),
                 cluster.sends().stream()
@@ -231,7 +263,9 @@ class RehearsalTest {
     void aStandbyThatLacksTheMigratedDataIsNotTried() {
         cluster.raft(node ->
                 Example.known(
-                        new RaftPosition(node.equals("bao-1") ? 7 : 8, node.equals("bao-0"))));
+                        new RaftPosition(
+                                node.equals("bao-1") && configured().equals(Plans.NEW) ? 7 : 8,
+                                node.equals("bao-0"))));
 
         assertEquals(
                 List.of(
@@ -249,7 +283,9 @@ class RehearsalTest {
                         : program(version));
 
         assertEquals(List.of(new Starts(), new Missing(NO_FILE.words()), new Starts()), rehearse());
-        assertTrue(sent().stream().noneMatch(s -> s.startsWith("bao-1")), sent()::toString);
+        assertEquals(
+                List.of("bao-1 POST mounts/x old"),
+                sent().stream().filter(s -> s.startsWith("bao-1")).toList());
     }
 
     @Test
@@ -279,7 +315,7 @@ class RehearsalTest {
                         "bao-1 POST plugins/reload/backend",
                         "bao-0 POST mounts/x/tune old",
                         "bao-1 POST plugins/reload/backend"),
-                sent().subList(6, 9));
+                sent().subList(8, 11));
     }
 
     @Test
@@ -294,7 +330,7 @@ class RehearsalTest {
     }
 
     private void refusesFirstBuild(String words) {
-        cluster.answers(DONE, new Answer.Failed(400, words, List.of()));
+        standbysAnswer(failed(words), failed(words));
     }
 
     /// Rehearses after a rehearsal that has failed on every node with these words.
@@ -338,16 +374,14 @@ class RehearsalTest {
 
     @Test
     void aWrongSumStaysOnANodeThatDoesNotAnswer() {
-        VaultFailure silent =
-                new VaultFailure.Unreachable(new FailedRequest("GET", HERE, "/v1/sys"), "refused");
-        cluster.programs((node, version) ->
-                node.equals("bao-1") ? new Part.Unreadable<>(silent) : sharedFile(version));
+        silence("bao-1");
         refusesFirstBuild(WRONG_SUM);
         assertEquals(List.of("bao-1"), failing(againAfter(WRONG_SUM)));
     }
 
     @Test
     void aWrongSumStaysWhereTheRunningBuildStillStarts() {
+        standbysAnswer(DONE, DONE);
         cluster.programs((_, version) -> sharedFile(version))
                 .probes((node, _, _) ->
                         node.equals("bao-0")
@@ -355,9 +389,191 @@ class RehearsalTest {
                                 : new Probe.Down(404, "route entry found, but backend is nil"));
         // Only the reloads before the removal tell the cause.
         Answer failed = new Answer.Failed(500, WRONG_SUM, List.of());
-        cluster.answers(DONE, DONE, DONE, failed, DONE, failed);
+        cluster.answers(DONE, DONE, failed, DONE, failed);
         assertEquals(List.of("bao-0"), failing(againAfter(WRONG_SUM)));
         assertTrue(sent().stream().noneMatch(s -> s.contains("DELETE")), sent()::toString);
+    }
+
+    /// The nodes that got the request for the mount, in order.
+    private List<String> askedToMount() {
+        return sent().stream()
+                .filter(s -> s.endsWith(" POST mounts/x old"))
+                .map(s -> s.substring(0, s.indexOf(' ')))
+                .toList();
+    }
+
+    /// Rehearses, and returns the one reason for which no node has a result.
+    private String whyUnknown() {
+        List<Outcome> outcomes = rehearse();
+        assertEquals(1, Set.copyOf(outcomes).size(), outcomes::toString);
+        return assertInstanceOf(CannotTell.class, outcomes.getFirst()).why();
+    }
+
+    private void silence(String standby) {
+        VaultFailure silent =
+                new VaultFailure.Unreachable(new FailedRequest("GET", HERE, "/v1/sys"), "refused");
+        cluster.programs((node, version) ->
+                node.equals(standby) ? new Part.Unreadable<>(silent) : sharedFile(version));
+    }
+
+    @Test
+    void ifAStandbyObjectsNothingIsMountedAndEachCauseIsNamed() {
+        standbysAnswer(failed("no license"), failed("fork/exec /plugins/docs: permission denied"));
+
+        String why = whyUnknown();
+        assertTrue(why.contains("fails on bao-1 (no license)"), why);
+        assertTrue(
+                why.contains("fails on bao-2 (fork/exec /plugins/docs: permission denied)"), why);
+        assertTrue(why.contains("can leave an idle process"), why);
+        assertEquals(List.of("bao-1", "bao-2"), askedToMount());
+        assertEquals(List.of(), kept.all());
+    }
+
+    static Stream<Answer> noSignOfAStart() {
+        return Stream.of(
+                new Answer.Lost("the connection broke"),
+                new Answer.Refused(429, "quota exceeded", ""),
+                new Answer.Refused(301, "https://other:8200", ""),
+                failed("plugin not found in the catalog: x"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("noSignOfAStart")
+    void aStandbyWithoutAClearAnswerObjectsToo(Answer answer) {
+        cluster.reads((_, _, _) -> new MountReading.NoMount());
+        standbysAnswer(answer, REDIRECT);
+
+        String why = whyUnknown();
+        assertTrue(why.contains("no result on bao-1 (") && !why.contains("idle process"), why);
+        assertFalse(askedToMount().contains("bao-0"));
+    }
+
+    @Test
+    void aStandbyIsAskedOnlyOnceItHasTheCatalogRow() {
+        cluster.raft(node ->
+                Example.known(
+                        new RaftPosition(node.equals("bao-1") ? 7 : 8, node.equals("bao-0"))));
+
+        assertTrue(whyUnknown().contains("bao-1 (it lags behind the active node)"));
+        assertEquals(List.of("bao-2"), askedToMount());
+    }
+
+    @Test
+    void aStandbyThatLacksTheRowAllTheSameIsAskedAgain() {
+        standbysAnswer(_ ->
+                askedToMount().size() == 1
+                        ? failed("plugin not found in the catalog: x")
+                        : REDIRECT);
+
+        assertEquals(List.of(new Starts(), new Starts(), new Starts()), rehearse());
+        assertEquals(List.of("bao-1", "bao-1", "bao-2", "bao-0"), askedToMount());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMountThatAStandbysRequestHasMadeIsUsed(boolean answerLost) {
+        standbysAnswer(answerLost ? new Answer.Lost("the connection broke") : DONE, REDIRECT);
+
+        assertEquals(List.of(new Starts(), new Starts(), new Starts()), rehearse());
+        assertEquals(List.of("bao-1"), askedToMount());
+    }
+
+    @Test
+    void aStandbyThatServesNoReadsIsNotAskedAndKeepsItsWrongSum() {
+        silence("bao-1");
+        RehearsalResult result = againAfter(WRONG_SUM);
+
+        assertEquals(List.of("bao-2", "bao-0"), askedToMount());
+        assertEquals(List.of("bao-1"), failing(result));
+        assertTrue(result.left().contains("on bao-1, so the earlier result stands"), result::left);
+    }
+
+    @Test
+    void aSharedFileThatStartsTheRunningBuildCannotStartTheNewOne() {
+        cluster.programs((_, version) -> sharedFile(version));
+        standbysAnswer(failed(WRONG_SUM), REDIRECT);
+        RehearsalResult result = run();
+
+        assertEquals(List.of("bao-2"), failing(result));
+        Check check = TrialText.evidence(plan, result.trials()).checks().getFirst();
+        assertEquals(Check.Code.FAILS_ON_NODE, check.code());
+        assertTrue(
+                check.text()
+                        .endsWith(
+                                "Both versions share one file, and on bao-2 it still holds the build that runs. Replace the file there, and compare its sha256 on each node."),
+                check::text);
+    }
+
+    @Test
+    void withOnlyTheActiveNodeRestoredEachStandbyFailsUntilItsOwnAnswer() {
+        cluster.programs((_, version) -> sharedFile(version)).answers(DONE, failed(WRONG_SUM));
+        RehearsalResult result = againAfter(WRONG_SUM);
+        assertEquals(List.of("bao-1", "bao-2"), failing(result));
+
+        silence("bao-2");
+        refusesFirstBuild(WRONG_SUM);
+        result = run().keeping(result.trials());
+        assertEquals(List.of("bao-2"), failing(result));
+
+        cluster.programs((_, version) -> sharedFile(version));
+        assertEquals(List.of(), failing(run().keeping(result.trials())));
+    }
+
+    @Test
+    void anInferredFailureEndsNoEarlierOneOfAnotherNode() {
+        cluster.programs((_, version) -> sharedFile(version));
+        standbysAnswer(failed("no license"), REDIRECT);
+
+        assertEquals(3, failing(againAfter(WRONG_SUM)).size());
+        assertEquals(3, failing(againAfter("exit status 1")).size());
+    }
+
+    @Test
+    void aProgramThatRunsWithoutItsVariablesHasPassedTheCheckOfItsSum() {
+        Outcome ran = tried("HTTPS_PROXY must be set", true);
+        RehearsalResult earlier = Trials.of(plan, _ -> new WouldFail(WRONG_SUM));
+
+        assertEquals(List.of(), failing(Trials.of(plan, _ -> ran).keeping(earlier.trials())));
+    }
+
+    @Test
+    void theRecordOfAHealthyRehearsalShowsNoRefusal() {
+        List<ReloadPlan> begun = new ArrayList<>();
+        new Rehearsal(
+                        cluster,
+                        HERE,
+                        clock,
+                        kept,
+                        own -> {
+                            begun.add(own);
+                            return journal.begin(own);
+                        })
+                .run(plan, _ -> false, _ -> {});
+        ReloadPlan own = begun.getFirst();
+
+        for (ReloadEvent event : journal.events()) {
+            assertNotEquals(EventText.Weight.BAD, EventText.weight(event, own), event::toString);
+            assertFalse(
+                    EventText.of(event, ReloadRun.of(own)).contains("refused"), event::toString);
+        }
+        String report =
+                new RunReports()
+                        .render(new Journal.Stored(own, journal.events()), ReportFormat.MARKDOWN);
+        assertTrue(report.contains("status 307") && !report.contains("refused"), report);
+    }
+
+    @Test
+    void onlyStandbysThatRunPluginsAreAtRisk() {
+        ClusterSnapshot bao =
+                CheckedPlans.tuned(BAO_2_7).withNodes(Example.known(Example.threeNodes()));
+
+        assertTrue(Rehearsal.risk(bao).orElseThrow().contains("while it initializes"));
+        assertEquals(
+                Optional.empty(),
+                Rehearsal.risk(bao.withNodes(Example.known(Example.threeNodes().subList(0, 1)))));
+        assertEquals(
+                Optional.empty(),
+                Rehearsal.risk(CheckedPlans.tuned(Example.VAULT_1_20).withNodes(bao.nodes())));
     }
 
     /// Its active node refuses a mount that it can't start, which harms nothing.

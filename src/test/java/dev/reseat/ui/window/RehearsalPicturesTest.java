@@ -38,12 +38,14 @@ class RehearsalPicturesTest {
                         "rehearsal-on-production",
                         RehearsalPicturesTest::production,
                         w -> rehearse(w, _ -> new Starts()),
-                        "Rehearse corp-sso v0.9.2?"),
+                        "Rehearse corp-sso v0.9.2?",
+                        "can make a standby restart"),
                 picture(
                         "rehearsal-on-production",
                         RehearsalPicturesTest::production,
                         w -> rehearse(w, _ -> new Starts()),
-                        "Rehearse corp-sso v0.9.2?"),
+                        "Rehearse corp-sso v0.9.2?",
+                        "can make a standby restart"),
                 small(
                         "rehearsal-named",
                         RehearsalPicturesTest::production,

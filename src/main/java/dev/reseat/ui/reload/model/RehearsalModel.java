@@ -31,11 +31,13 @@ public final class RehearsalModel {
     ///
     /// @param busy true while any rehearsal runs
     /// @param rehearsed the newest rehearsal, if it is about these versions
+    /// @param risk as [RehearsalModel#risk]
     public record Known(
             boolean offered,
             boolean busy,
             Optional<RehearsedVersions> rehearsed,
-            List<Trial> trials) {}
+            List<Trial> trials,
+            Optional<String> risk) {}
 
     /// @param onResult runs when a rehearsal has ended or the nodes have answered, because plans can have other checks then
     RehearsalModel(WindowSession session, Threads threads, Runnable onResult) {
@@ -134,7 +136,8 @@ public final class RehearsalModel {
                 session.get().stream()
                         .flatMap(s -> s.trials(plan).stream())
                         .filter(t -> t.change().isIn(started))
-                        .toList());
+                        .toList(),
+                risk());
     }
 
     public boolean comesFirst(ReloadPlan plan) {
@@ -150,6 +153,11 @@ public final class RehearsalModel {
     /// Returns why a rehearsal isn't offered although server and token allow it, as a sentence.
     public Optional<String> cannotBegin(ReloadPlan plan) {
         return session.get().flatMap(s -> s.rehearsalCannotBegin(plan)).map(HistoryCheck::text);
+    }
+
+    /// Returns the harm that a rehearsal can do on this cluster, as a sentence.
+    public Optional<String> risk() {
+        return session.get().flatMap(Session::rehearsalRisk);
     }
 
     boolean running() {

@@ -66,7 +66,7 @@ public final class ConfirmRehearsalView extends Overlay {
         String names = Plurals.some(changes.stream().map(PluginChange::fullName).toList());
         Optional<Connection> connection = model.connectionProperty().get();
         title.setText(Messages.text("reload.rehearse.confirm.title", names));
-        about.setText(Messages.text("reload.rehearse.about", what));
+        about.setText(RehearsalCards.about(what, model.rehearsal().risk()));
         connection.ifPresent(c -> environment.show(c.environment()));
         place.show(plan, connection);
         name.askFor(connection);

@@ -57,9 +57,14 @@ record RehearsalCards(
                         : Action.plain("reload-rehearse", text, check);
         return Optional.of(
                 button.about(
-                        Messages.text(
-                                known.offered() ? "reload.rehearse.about" : "reload.rehearse.ask",
-                                what)));
+                        known.offered()
+                                ? about(what, known.risk())
+                                : Messages.text("reload.rehearse.ask", what)));
+    }
+
+    /// Says what a rehearsal of some [#versions] does.
+    static String about(String what, Optional<String> risk) {
+        return Messages.text("reload.rehearse.about", what) + risk.map("\n\n"::concat).orElse("");
     }
 
     /// Names the only version, or counts them.
@@ -157,6 +162,9 @@ record RehearsalCards(
         Card card = Card.section("reload-rehearsal-words", Messages.text("reload.rehearse.words"));
         for (var failed : failedNodes().entrySet().stream().limit(MOST).toList()) {
             String words = failed.getKey().getLast();
+            if (PluginErrorGuide.inferred(words)) {
+                continue;
+            }
             String id = "reload-rehearsal-copy-" + card.lines().size();
             String label = Messages.text("reload.rehearse.path");
             Action[] copy =

@@ -12,6 +12,7 @@ import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.ErrorText;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.answer.Probe;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,7 @@ final class RunQuotes {
         this.hangs = trouble.hangs();
         List<String> others =
                 Stream.concat(results.down().stream().map(d -> d.result().words()), rehearsed(view))
-                        .filter(w -> !w.isBlank())
+                        .filter(w -> !w.isBlank() && !PluginErrorGuide.inferred(w))
                         .toList();
         messages = Stream.concat(trouble.messages().stream(), others.stream()).distinct().toList();
         cause =

@@ -25,6 +25,7 @@ import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.reload.model.RehearsalModel;
 import dev.reseat.ui.text.Tone;
+import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.answer.VaultFailure;
@@ -199,7 +200,8 @@ class PlanCardsTest {
                 true,
                 false,
                 Optional.of(RehearsedVersions.begun(plan).with(result, false)),
-                result.trials());
+                result.trials(),
+                Optional.empty());
     }
 
     @Test
@@ -219,6 +221,23 @@ class PlanCardsTest {
         assertEquals(Action.Kind.RECOMMENDED, again.kind());
         assertEquals(
                 List.of("v0.9.2 starts on bao-0, bao-1, bao-2, bao-3."), texts(cards.getLast()));
+    }
+
+    @Test
+    void anInferredFailureIsNotQuotedAsTheServersMessage() {
+        RehearsalResult result =
+                Trials.of(
+                        plan("auth/corp"),
+                        _ -> new RehearsalResult.WouldFail(PluginErrorGuide.HOLDS_RUNNING_BUILD));
+        ReloadPlan plan = informed(result);
+        RehearsalCards cards =
+                new RehearsalCards(plan, known(plan, result), () -> {}, _ -> Optional.empty());
+
+        assertTrue(
+                texts(cards.all().getFirst())
+                        .getFirst()
+                        .startsWith("Both versions share one file"));
+        assertEquals(List.of(), cards.messages().lines());
     }
 
     @Test

@@ -1,0 +1,63 @@
+package dev.reseat.reload.rehearsal;
+
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.text.OneLine;
+import dev.reseat.vault.PluginErrorGuide;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.plugins.PluginBuild;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Says why a rehearsal can't begin with the build that runs now. Its errors must not read like those of the new build. Pure.
+final class FirstBuildText {
+    private static final String BEGINS = "a rehearsal begins with %s, which runs now. ";
+
+    private static final String GONE =
+            "The file of that build is gone from %s. Other nodes may still have it. Compare the sha256 on each node instead";
+
+    private FirstBuildText() {}
+
+    /// Returns a clause for a replaced file.
+    static String fileGone(PluginBuild first) {
+        return BEGINS.formatted(first.label()) + GONE.formatted("at least one node");
+    }
+
+    /// Returns a clause that names each node with its cause.
+    ///
+    /// @param objections the answers to the request for the temporary mount
+    static String of(PluginBuild first, Map<PlannedNode, Answer> objections) {
+        List<String> replaced = new ArrayList<>();
+        Map<String, List<String>> failed = new LinkedHashMap<>();
+        Map<String, List<String>> unclear = new LinkedHashMap<>();
+        objections.forEach((node, answer) -> {
+            String words = OneLine.ofError(TemporaryMountRequests.error(answer).orElse(""));
+            if (wrongSum(answer)) {
+                replaced.add(node.name());
+            } else {
+                (answer instanceof Answer.Failed ? failed : unclear)
+                        .computeIfAbsent(words, _ -> new ArrayList<>())
+                        .add(node.name());
+            }
+        });
+        List<String> sentences = new ArrayList<>();
+        unclear.forEach(
+                (words, nodes) -> sentences.add(sentence("That has no result on", nodes, words)));
+        failed.forEach((words, nodes) -> sentences.add(sentence("That fails on", nodes, words)));
+        sentences.addAll(TrialText.caveats(failed.keySet()));
+        if (!replaced.isEmpty()) {
+            sentences.add(GONE.formatted(String.join(", ", replaced)));
+        }
+        return BEGINS.formatted(first.label())
+                + String.join(" ", sentences).replaceFirst("\\.$", "");
+    }
+
+    static boolean wrongSum(Answer answer) {
+        return answer instanceof Answer.Failed failed && PluginErrorGuide.wrongSum(failed.words());
+    }
+
+    private static String sentence(String lead, List<String> nodes, String words) {
+        return "%s %s (%s).".formatted(lead, String.join(", ", nodes), TrialText.shortened(words));
+    }
+}
