@@ -19,7 +19,6 @@ import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.MountState;
-import dev.reseat.vault.snapshot.RestoredFiles;
 import dev.reseat.vault.snapshot.SharedFiles;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,14 +47,12 @@ public final class FileChecks {
     ///
     /// @param runs its build there now; null if unknown
     /// @param setTo the version that it would start without the plan
-    /// @param restored true if the plan goes back, and the mount shows there that the old file is [restored][RestoredFiles]
     private record Start(
             String subject,
             PlannedNode node,
             @Nullable PluginBuild runs,
             String setTo,
-            boolean works,
-            boolean restored) {
+            boolean works) {
         boolean restarts(Plugin row) {
             return works && row.build().equals(runs);
         }
@@ -68,26 +65,21 @@ public final class FileChecks {
         this.plan = plan;
         this.found = found;
         NodeBuilds builds = new NodeBuilds(now.snapshot());
-        RestoredFiles restored = new RestoredFiles(now);
         for (PlannedMount m : plan.mounts()) {
-            Assessment.Assessed mount = now.mount(m.path()).orElse(null);
-            if (mount == null) {
-                continue;
-            }
-            for (PlannedNode node : plan.nodes()) {
-                add(
-                        m.path().type(),
-                        m.plugin(),
-                        m.expected(),
-                        new Start(
-                                m.path().value(),
-                                node,
-                                builds.at(node, mount.mount()),
-                                ReloadPlan.startsBefore(m),
-                                !isDown(mount, node),
-                                plan.choice().goesBack()
-                                        && restored.fellBack(mount, node.name(), node.asked())));
-            }
+            now.mount(m.path())
+                    .ifPresent(mount ->
+                            plan.nodes()
+                                    .forEach(node ->
+                                            add(
+                                                    m.path().type(),
+                                                    m.plugin(),
+                                                    m.expected(),
+                                                    new Start(
+                                                            m.path().value(),
+                                                            node,
+                                                            builds.at(node, mount.mount()),
+                                                            ReloadPlan.startsBefore(m),
+                                                            !isDown(mount, node)))));
         }
         for (PlannedConnection c : plan.connections()) {
             add(
@@ -99,8 +91,7 @@ public final class FileChecks {
                             PlannedNode.activeOf(plan.nodes()),
                             c.wayBack(catalog).map(Plugin::build).orElse(null),
                             c.before(),
-                            !c.failed(),
-                            false));
+                            !c.failed()));
         }
     }
 
@@ -161,8 +152,7 @@ public final class FileChecks {
                         doubt(now, plan, row, node).ifPresent(doubt -> doubts.put(node, doubt)));
         List<Start> atStake =
                 starts.stream()
-                        .filter(s ->
-                                s.restarts(row) && !s.restored() && doubts.containsKey(s.node()))
+                        .filter(s -> s.restarts(row) && doubts.containsKey(s.node()))
                         .toList();
         if (!atStake.isEmpty()) {
             String why = Objects.requireNonNull(doubts.get(atStake.getFirst().node())).why();

@@ -22,7 +22,6 @@ import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.ProcessKey;
-import dev.reseat.vault.snapshot.RestoredFiles;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -119,8 +118,7 @@ public final class StrandedMounts {
             return;
         }
         Map<NodeAddress, String> doubts = new LinkedHashMap<>();
-        plan.nodes().stream()
-                .filter(node -> !showsRestoredFile(plan, row.get(), node, now))
+        plan.nodes()
                 .forEach(node ->
                         FileChecks.doubt(now, plan, row.get(), node)
                                 .ifPresent(doubt -> doubts.put(node.asked(), doubt.why())));
@@ -140,19 +138,6 @@ public final class StrandedMounts {
                     there,
                     now);
         }
-    }
-
-    /// A mount of a way back that has started from the restored file speaks for its neighbors, which need the same file.
-    private static boolean showsRestoredFile(
-            ReloadPlan plan, Plugin row, PlannedNode node, Assessment now) {
-        if (!plan.choice().goesBack()) {
-            return false;
-        }
-        RestoredFiles files = new RestoredFiles(now);
-        return mountsOf(plan, row.type(), row.name())
-                .filter(m -> row.build().equals(m.before()))
-                .flatMap(m -> now.mount(m.path()).stream())
-                .anyMatch(mount -> files.revived(mount, node.name(), node.asked()));
     }
 
     private static Set<String> started(ReloadPlan plan, PluginType type, String plugin) {

@@ -5,6 +5,7 @@ import dev.reseat.text.OneLine;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.NodeRole;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,13 +16,13 @@ final class FirstBuildText {
     private static final String BEGINS = "a rehearsal begins with %s, which runs now. ";
 
     private static final String GONE =
-            "The file of that build is gone from %s. Other nodes may still have it. Compare the sha256 on each node instead";
+            "The file of that build is gone from %s. %s may still have it. Compare the sha256 on each node instead";
 
     private FirstBuildText() {}
 
     /// Returns a clause for a replaced file.
     static String fileGone(PluginBuild first) {
-        return BEGINS.formatted(first.label()) + GONE.formatted("at least one node");
+        return BEGINS.formatted(first.label()) + GONE.formatted("at least one node", "The others");
     }
 
     /// Returns a clause that names each node with its cause.
@@ -47,7 +48,12 @@ final class FirstBuildText {
         failed.forEach((words, nodes) -> sentences.add(sentence("That fails on", nodes, words)));
         sentences.addAll(TrialText.caveats(failed.keySet()));
         if (!replaced.isEmpty()) {
-            sentences.add(GONE.formatted(String.join(", ", replaced)));
+            boolean activeAsked =
+                    objections.keySet().stream().anyMatch(n -> n.role() == NodeRole.ACTIVE);
+            sentences.add(
+                    GONE.formatted(
+                            String.join(", ", replaced),
+                            activeAsked ? "Other nodes" : "The active node wasn’t asked, and"));
         }
         return BEGINS.formatted(first.label())
                 + String.join(" ", sentences).replaceFirst("\\.$", "");

@@ -353,6 +353,10 @@ class RehearsalTest {
 
         List<Check> checks = TrialText.evidence(plan, result.trials()).checks();
         assertEquals(List.of(Check.Code.START_UNKNOWN), checks.stream().map(Check::code).toList());
+        assertTrue(
+                checks.getFirst()
+                        .text()
+                        .contains("gone from bao-1, bao-2. The active node wasn’t asked"));
         assertTrue(checks.getFirst().text().contains("Compare the sha256 on each node"));
         assertEquals("", result.left());
     }
