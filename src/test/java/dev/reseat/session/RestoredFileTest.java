@@ -10,10 +10,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
+import dev.reseat.fakes.LivingCluster;
 import dev.reseat.fakes.RecordedCalls;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice.Pinning;
+import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.advice.NextStep;
@@ -22,12 +24,15 @@ import dev.reseat.reload.advice.WayBack;
 import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.NextSteps.Offer;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.traits.ServerTraits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -86,6 +91,42 @@ class RestoredFileTest {
         assertGoesBack(site);
     }
 
+    /// Returns the steps of the failed run's page after a repair and a check: before the next reading, and after it.
+    private static List<NextSteps> checkedAfter(Consumer<LivingCluster> repair) throws Exception {
+        AdvisedCluster site = overwritten(Example.VAULT_1_20, 1);
+        ReloadRun run = site.send(site.planFor(MOUNT, NEW));
+        Session session = site.session();
+        Assessment before = session.read();
+        repair.accept(site.cluster);
+        site.pass(Duration.ofMinutes(1));
+        for (ReloadEvent event : session.checkAgain(run)) {
+            run = run.after(event);
+        }
+        return List.of(
+                session.nextSteps(session.series(run), before),
+                session.nextSteps(session.series(run), session.read()));
+    }
+
+    @Test
+    void aCheckKeepsTheWayBackBlue() throws Exception {
+        for (NextSteps steps : checkedAfter(cluster -> cluster.putFile(OLD))) {
+            assertEquals(Kind.GO_BACK, steps.blue().orElseThrow().kind());
+        }
+    }
+
+    @Test
+    void aCheckThatFindsTheNewBuildWorkingRecommendsNoWayBack() throws Exception {
+        Consumer<LivingCluster> mendAndRestart =
+                cluster -> {
+                    cluster.failNoMore();
+                    cluster.bringBack("bao-0");
+                };
+        for (NextSteps steps : checkedAfter(mendAndRestart)) {
+            assertFalse(
+                    steps.of(Kind.GO_BACK).stream().anyMatch(steps::recommends), steps::toString);
+        }
+    }
+
     @Test
     void aNeighborThatNeedsTheSameFileDoesNotStopTheWayBack() throws Exception {
         assertGoesBack(restored(2));
@@ -117,10 +158,11 @@ class RestoredFileTest {
         assertTrue(back(site).says(FILE_REPLACED));
     }
 
-    @Test
-    void aVersionThatWasRegisteredSinceMayHaveTakenTheFile() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"v1.0.1", "v3.0.0"})
+    void aVersionThatWasRegisteredSinceMayHaveTakenTheFile(String version) throws Exception {
         AdvisedCluster site = restored(1);
-        site.cluster.register(Example.build("v3.0.0"));
+        site.cluster.register(Example.build(version));
 
         assertTrue(back(site).says(FILE_REPLACED));
     }
@@ -151,6 +193,9 @@ class RestoredFileTest {
         site.send(site.planFor(MOUNT, NEW));
 
         assertFalse(site.advice().notes().toString().contains("runs again"));
-        assertGoesBack(site);
+        assertEquals(Kind.GO_BACK, site.recommended().kind());
+
+        site.pass(Duration.ofDays(2));
+        assertTrue(back(site).says(FILE_REPLACED), "it may have arrived by now");
     }
 }

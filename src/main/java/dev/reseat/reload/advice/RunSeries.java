@@ -263,7 +263,7 @@ public record RunSeries(List<ReloadRun> runs) {
         Set<MountLocation> failed = open(now).map(FailedReload::mount).collect(Collectors.toSet());
         List<Assessed> hit = mounts.stream().filter(a -> failed.contains(a.location())).toList();
         if (hit.stream().anyMatch(a -> a.down() || a.failed() || a.unknown())
-                || !RestoredFiles.revivedAmong(hit, now).isEmpty()) {
+                || !RestoredFiles.shownBy(hit, now).isEmpty()) {
             return true;
         }
         Instant since = now.snapshot().begunAt().minus(FailedReload.RECENT);

@@ -81,7 +81,7 @@ final class Situation {
                         .orElse(new ConnectionResults(List.of(), List.of()));
         this.moved = series.map(WayBack::moved).orElse(List.of());
         this.replacements = series.map(s -> FailedReplacement.of(s, now)).orElse(List.of());
-        this.restored = moved.isEmpty() ? List.of() : RestoredFiles.revivedAmong(mounts, now);
+        this.restored = moved.isEmpty() ? List.of() : findRestored();
         this.attempts =
                 new FailedAttempts(
                         series.map(s ->
@@ -275,6 +275,33 @@ final class Situation {
     /// Lists the mounts that a move has taken down on the active node, and that work there again because the old file is restored.
     List<Assessed> restored() {
         return restored;
+    }
+
+    /// A check can have seen them respond, while the newest reading still shows them down.
+    private List<Assessed> findRestored() {
+        List<Assessed> read = RestoredFiles.shownBy(mounts, now);
+        boolean respond =
+                damage.none()
+                        && watched.flatMap(ReloadRun::checkedAgain)
+                                .filter(ReloadEvent.CheckedAgain::allWell)
+                                .isPresent();
+        if (!read.isEmpty() || !respond) {
+            return read;
+        }
+        Set<MountPath> onlySet =
+                run().inspected().stream()
+                        .flatMap(check -> check.settings().stream())
+                        .filter(s ->
+                                s.running() != null && !s.running().version().equals(s.version()))
+                        .map(s -> run().plan().mounts().get(s.mount()).path())
+                        .collect(Collectors.toSet());
+        return mounts.stream()
+                .filter(a -> onlySet.contains(a.mount().path()))
+                .filter(a -> now.snapshot().active().filter(a::downAt).isPresent())
+                .filter(a ->
+                        a.next() instanceof NextStart.Row(Plugin set, _)
+                                && now.files().displaces(set, a))
+                .toList();
     }
 
     /// The failures and lost answers that no success has followed.

@@ -19,6 +19,7 @@ import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.MountState;
+import dev.reseat.vault.snapshot.RestoredFiles;
 import dev.reseat.vault.snapshot.SharedFiles;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -141,7 +142,23 @@ public final class FileChecks {
                         plan.mounts().stream()
                                 .noneMatch(m ->
                                         plan.locate(m).equals(doubt.failed())
-                                                && m.expected().equals(Optional.of(row.build()))));
+                                                && m.expected().equals(Optional.of(row.build()))))
+                .filter(_ -> !returnsToRestoredFile(now, plan, row, node));
+    }
+
+    /// One mount shows that for all that need the file at its node.
+    private static boolean returnsToRestoredFile(
+            Assessment now, ReloadPlan plan, Plugin row, PlannedNode node) {
+        if (!plan.choice().goesBack()) {
+            return false;
+        }
+        List<Assessment.Assessed> returning =
+                plan.mounts().stream()
+                        .filter(m ->
+                                m.plugin().equals(row.name()) && row.build().equals(m.before()))
+                        .flatMap(m -> now.mount(m.path()).stream())
+                        .toList();
+        return !RestoredFiles.shownBy(returning, now, node.name(), node.asked()).isEmpty();
     }
 
     /// A node on which the mount is down has nothing to lose.

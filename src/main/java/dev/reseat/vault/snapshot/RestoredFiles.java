@@ -1,71 +1,70 @@
 package dev.reseat.vault.snapshot;
 
+import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Finds the mounts that show a restored file. A failed reload ends the old process, and Vault starts the old build again at the
 /// next request. So if the mount works with that build, the shared file has held it since. Pure.
 public final class RestoredFiles {
-    private final SharedFiles files;
-    private final Map<MountLocation, List<FailedReload>> failures;
-    private final Map<MountLocation, List<ExternalMounts.Row>> responding;
+    private RestoredFiles() {}
 
-    public RestoredFiles(Assessment now) {
-        this.files = now.files();
-        // A reload without an answer may have ended no process.
-        this.failures =
-                now.failures()
-                        .open()
-                        .filter(f -> !f.unanswered() && !f.suspected() && !f.ofConnection())
-                        .collect(Collectors.groupingBy(FailedReload::mount));
-        this.responding =
-                now.snapshot().external().rows().stream()
-                        .filter(row -> failures.containsKey(row.mount()))
-                        .filter(row -> row.down().isEmpty() && row.unanswered().isEmpty())
-                        .collect(Collectors.groupingBy(ExternalMounts.Row::mount));
+    /// Selects those mounts at the active node.
+    public static List<Assessed> shownBy(List<Assessed> mounts, Assessment now) {
+        return now.snapshot()
+                .active()
+                .map(node -> shownBy(mounts, now, node.name(), node.asked()))
+                .orElse(List.of());
     }
 
-    /// Selects the mounts that are [#revived] on the active node.
-    public static List<Assessed> revivedAmong(List<Assessed> mounts, Assessment now) {
-        Node active = now.snapshot().active().orElse(null);
-        if (active == null || mounts.isEmpty()) {
+    /// Selects the mounts that are still set to the version that has failed on them at a node, and work there with the old one again.
+    public static List<Assessed> shownBy(
+            List<Assessed> mounts, Assessment now, String node, NodeAddress asked) {
+        if (mounts.isEmpty()) {
             return List.of();
         }
-        RestoredFiles files = new RestoredFiles(now);
-        return mounts.stream()
-                .filter(a -> files.revived(a, active.name(), active.asked()))
-                .toList();
-    }
-
-    /// Returns true if a mount is still set to the version that has failed on it at a node, and works there with the old one again.
-    public boolean fellBack(Assessed mount, String node, NodeAddress asked) {
-        return survived(mount, node, asked).findAny().isPresent();
-    }
-
-    /// Returns true if it [#fellBack] after it was down. Otherwise the new file may never have arrived, and can still come.
-    public boolean revived(Assessed mount, String node, NodeAddress asked) {
-        return survived(mount, node, asked).anyMatch(f -> f.sign() == FailedReload.Sign.DOWN);
-    }
-
-    private Stream<FailedReload> survived(Assessed mount, String node, NodeAddress asked) {
-        if (!(mount.next() instanceof NextStart.Row(Plugin failed, _))) {
-            return Stream.empty();
+        Map<MountLocation, List<FailedReload>> failures =
+                now.failures()
+                        .open()
+                        .filter(f -> f.node().is(node, asked) && hadAnotherFile(f))
+                        .collect(Collectors.groupingBy(FailedReload::mount));
+        Map<MountLocation, String> working = new HashMap<>();
+        for (ExternalMounts.Row row : now.snapshot().external().rows()) {
+            if (row.node().equals(asked) && row.down().isEmpty() && row.unanswered().isEmpty()) {
+                working.put(row.mount(), row.running().version());
+            }
         }
-        boolean restored =
-                responding.getOrDefault(mount.location(), List.of()).stream()
-                        .filter(row -> row.node().equals(asked))
-                        .flatMap(row -> files.rival(failed, row.running().version()).stream())
-                        .anyMatch(old -> files.nothingSince(failed, old, node, asked));
-        if (!restored) {
-            return Stream.empty();
+        SharedFiles files = now.files();
+        List<Assessed> found = new ArrayList<>();
+        for (Assessed mount : mounts) {
+            String version = working.get(mount.location());
+            if (version != null
+                    && mount.next() instanceof NextStart.Row(Plugin set, _)
+                    && failures.getOrDefault(mount.location(), List.of()).stream()
+                            .anyMatch(f -> f.tried(set.build()))
+                    && files.rival(set, version)
+                            .filter(old -> files.nothingSince(set, old, node, asked))
+                            .isPresent()) {
+                found.add(mount);
+            }
         }
-        return failures.getOrDefault(mount.location(), List.of()).stream()
-                .filter(f -> f.node().is(node, asked) && f.tried(failed.build()));
+        return found;
+    }
+
+    /// Returns true if the old build had lost both its process and its file. A wrong sum alone can mean that the new file is still
+    /// to come, and a reload without an answer may have ended no process.
+    private static boolean hadAnotherFile(FailedReload failure) {
+        return switch (failure.sign()) {
+            case DOWN -> true;
+            case NAMED -> !PluginErrorGuide.wrongSum(failure.words());
+            case SUSPECTED, UNANSWERED -> false;
+        };
     }
 }

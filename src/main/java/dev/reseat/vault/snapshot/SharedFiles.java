@@ -166,7 +166,7 @@ public final class SharedFiles {
     /// registered since may have taken the file, and a later start may show that it has changed again.
     boolean nothingSince(Plugin failed, Plugin row, String node, NodeAddress asked) {
         boolean noNewRival =
-                rivals(row).getFirst().equals(failed)
+                rivals(row).stream().noneMatch(r -> !r.equals(failed) && r.isHigherThan(row))
                         || startsAt(row, node, asked).anyMatch(start -> isOf(start, failed));
         return noNewRival
                 && evidence(row, node, asked)
