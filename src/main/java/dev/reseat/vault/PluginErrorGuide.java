@@ -136,8 +136,8 @@ public final class PluginErrorGuide {
                     // seen on OpenBao 2.7.2
                     new Known(
                                     HOLDS_RUNNING_BUILD,
-                                    "Both versions share one file, and on {node} it still holds the build that runs.",
-                                    "Replace the file there, and compare its sha256 on each node.{pods}")
+                                    "Both versions share one file, which still holds the running build there.",
+                                    "Replace it, and compare its sha256 on each node.{pods}")
                             .is(Fault.OTHER_SUM),
                     // signal(7)
                     new Known(

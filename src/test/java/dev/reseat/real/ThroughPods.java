@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.real.fixtures.Findings;
 import dev.reseat.real.fixtures.Operator;
+import dev.reseat.real.fixtures.Policies;
+import dev.reseat.real.fixtures.Tokens;
 import dev.reseat.real.fixtures.Upgrade;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
@@ -82,8 +84,13 @@ abstract class ThroughPods {
 
     @Test
     void aRehearsalAndAReloadReachEveryNodeAndEndNoForward() {
+        String token =
+                Tokens.with(
+                        pods.raft().api(),
+                        "rehearses",
+                        Policies.of("Read and reload", "Rehearse a new version"));
         try (Upgrade upgrade = new Upgrade(pods.raft());
-                Operator operator = signIn()) {
+                Operator operator = signIn(token)) {
             assertEquals(ALL_WELL, nodes(operator));
             List<ProcessHandle> shared = user.running("kubectl", "port-forward");
 

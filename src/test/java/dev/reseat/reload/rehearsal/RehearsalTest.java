@@ -504,7 +504,7 @@ class RehearsalTest {
         assertTrue(
                 check.text()
                         .endsWith(
-                                "Both versions share one file, and on bao-2 it still holds the build that runs. Replace the file there, and compare its sha256 on each node."),
+                                "Both versions share one file, which still holds the running build there. Replace it, and compare its sha256 on each node."),
                 check::text);
     }
 

@@ -9,10 +9,13 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.Trials;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
+import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
 import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
+import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
 import dev.reseat.ui.window.fixtures.SampleWindow;
+import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.traits.ServerTraits;
@@ -83,6 +86,20 @@ class RehearsalPicturesTest {
                         RehearsalPicturesTest::allowed,
                         RehearsalPicturesTest::fail,
                         "v0.9.2 doesn’t start on bao-4."),
+                small(
+                        "rehearsal-shared-file",
+                        RehearsalPicturesTest::allowed,
+                        w ->
+                                rehearse(
+                                        w,
+                                        n ->
+                                                n == 4
+                                                        ? new WouldFail(
+                                                                PluginErrorGuide
+                                                                        .HOLDS_RUNNING_BUILD)
+                                                        : new CannotTell("the trial didn’t begin")),
+                        "still holds the running build",
+                        "Reload anyway…"),
                 small(
                         "program-missing",
                         SampleWindow::connected,
