@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.LivingCluster;
+import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.RecordedCalls;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
@@ -25,16 +26,23 @@ import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.NextSteps.Offer;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.traits.ServerTraits;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A new build has overwritten the file of the old one, and can't start for `docs-0/`.
@@ -59,12 +67,16 @@ class RestoredFileTest {
     }
 
     private static ReloadPlan back(AdvisedCluster site) {
+        return back(site.session(), MOUNT);
+    }
+
+    private static ReloadPlan back(Session session, String mount) {
         NextStep back =
                 NextStep.back(
-                        List.of(new MountPath(MOUNT)),
+                        List.of(new MountPath(mount)),
                         new WayBack.To(OLD.version(), Pinning.KEEP),
-                        site.cluster.snapshot());
-        return site.session().plan(ChoiceBuilder.of(back, Pace.CAREFUL));
+                        session.read().snapshot());
+        return session.plan(ChoiceBuilder.of(back, Pace.CAREFUL));
     }
 
     private static void assertGoesBack(AdvisedCluster site) throws Exception {
@@ -197,5 +209,24 @@ class RestoredFileTest {
 
         site.pass(Duration.ofDays(2));
         assertTrue(back(site).says(FILE_REPLACED), "it may have arrived by now");
+    }
+
+    /// The run ends before its probe, so only the answer tells of the failure.
+    @ParameterizedTest
+    @CsvSource({"plugin exited before we could connect,false", "context canceled,true"})
+    void anErrorAloneCountsOnlyIfTheNewProgramRan(
+            String error, boolean doubted, @TempDir Path folder) throws Exception {
+        try (FailureRig rig = new FailureRig(folder, Example.VAULT_1_20)) {
+            rig.databases(
+                    new Catalog(Plans.ROWS, List.of())
+                            .with(
+                                    Plans.ROWS.stream()
+                                            .collect(Collectors.toMap(p -> p, Plugin::name)),
+                                    Set.of()));
+            Answer failed = new Answer.Failed(500, error, List.of(new Answer.Item("crm/", error)));
+            rig.record(rig.plan("crm/"), r -> r.sent(0).answered(0, failed).closed());
+
+            assertEquals(doubted, back(rig.session(), "crm/").says(FILE_REPLACED));
+        }
     }
 }

@@ -59,11 +59,11 @@ public final class RestoredFiles {
     }
 
     /// Returns true if the old build had lost both its process and its file. A wrong sum alone can mean that the new file is still
-    /// to come, and a reload without an answer may have ended no process.
+    /// to come, and a reload that was canceled or got no answer may have ended no process.
     private static boolean hadAnotherFile(FailedReload failure) {
         return switch (failure.sign()) {
             case DOWN -> true;
-            case NAMED -> !PluginErrorGuide.wrongSum(failure.words());
+            case NAMED -> PluginErrorGuide.programRan(failure.words());
             case SUSPECTED, UNANSWERED -> false;
         };
     }
