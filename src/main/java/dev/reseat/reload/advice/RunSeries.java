@@ -24,7 +24,6 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.FailedReload;
-import dev.reseat.vault.snapshot.RestoredFiles;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;

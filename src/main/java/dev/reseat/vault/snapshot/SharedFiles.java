@@ -164,7 +164,7 @@ public final class SharedFiles {
 
     /// Returns true if Reseat knows nothing newer about a row's file at a node than the failure of a rival. A version that was
     /// registered since may have taken the file, and a later start may show that it has changed again.
-    boolean nothingSince(Plugin failed, Plugin row, String node, NodeAddress asked) {
+    public boolean nothingSince(Plugin failed, Plugin row, String node, NodeAddress asked) {
         boolean noNewRival =
                 rivals(row).stream().noneMatch(r -> !r.equals(failed) && r.isHigherThan(row))
                         || startsAt(row, node, asked).anyMatch(start -> isOf(start, failed));

@@ -1,10 +1,15 @@
-package dev.reseat.vault.snapshot;
+package dev.reseat.reload.advice;
 
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.NextStart;
+import dev.reseat.vault.snapshot.SharedFiles;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
