@@ -55,6 +55,9 @@ final class NodeConfiguration {
 
     /// Configures a node of a raft cluster. `ports` has two for each node: listener, then cluster. `announced` is the address
     /// that clients should use, and `raftPort` is the one for other nodes. The autopilot gives a new node its vote; by default it checks only every ten seconds.
+    ///
+    /// A leader gives up if it hears no standby for 500 ms times `performance_multiplier`, and elections take longer by that factor too.
+    /// With 1, a short stall of a busy machine leaves a test without an active node.
     static String raft(
             Product product,
             Path directory,
@@ -76,7 +79,7 @@ final class NodeConfiguration {
         storage "raft" {
           path = "%1$s/data"
           node_id = "%2$s"
-          performance_multiplier = 1
+          performance_multiplier = 3
           autopilot_update_interval = "200ms"
           autopilot_reconcile_interval = "200ms"
         %3$s}
