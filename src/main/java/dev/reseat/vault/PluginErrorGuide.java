@@ -446,9 +446,14 @@ public final class PluginErrorGuide {
         return is(Fault.OTHER_SUM, words);
     }
 
+    /// Returns true if the program has crashed or exited.
+    public static boolean programEnded(String words) {
+        return is(Fault.ENDED, words);
+    }
+
     /// Returns true if the error of one mount's start comes from its program. The server checks the sum first.
     public static boolean programRan(String words) {
-        return is(Fault.ENDED, words) || (mayBePluginsOwn(words) && !PluginProgram.missing(words));
+        return programEnded(words) || (mayBePluginsOwn(words) && !PluginProgram.missing(words));
     }
 
     /// Finds the part of a server's words that names a known cause.

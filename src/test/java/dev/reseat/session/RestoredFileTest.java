@@ -35,6 +35,7 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.traits.ServerTraits;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -48,6 +49,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// A new build has overwritten the file of the old one, and can't start for `docs-0/`.
 class RestoredFileTest {
     private static final String MOUNT = "docs-0/";
+    private static final String EXITED = "plugin exited before we could connect";
 
     private static AdvisedCluster overwritten(ServerTraits server, int mounts) {
         AdvisedCluster site = new AdvisedCluster(server, mounts);
@@ -190,6 +192,76 @@ class RestoredFileTest {
     }
 
     @Test
+    void thatHigherVersionHidesNoneThatWasRegisteredSince() throws Exception {
+        AdvisedCluster site = overwritten(Example.VAULT_1_20, 1);
+        site.cluster.register(Example.build("v3.0.0"));
+        site.send(site.planFor(MOUNT, NEW));
+        site.cluster.putFile(OLD);
+        site.cluster.register(Example.build("v2.0.1"));
+
+        assertTrue(back(site).says(FILE_REPLACED));
+    }
+
+    @Test
+    void aStartOfTheNewBuildBeforeTheFailureChangesNothing() throws Exception {
+        AdvisedCluster site = overwritten(Example.VAULT_1_20, 2);
+        site.send(site.planFor("docs-1/", NEW));
+        site.cluster.putFile(OLD);
+        site.cluster.putFile(NEW);
+        site.send(site.planFor(MOUNT, NEW));
+        site.cluster.putFile(OLD);
+
+        assertFalse(back(site).says(FILE_REPLACED));
+    }
+
+    @Test
+    void aStartOfTheNewBuildAfterTheFailureShowsThatItsFileIsBack(@TempDir Path folder)
+            throws Exception {
+        try (FailureRig rig = sharingFiles(folder, Plans.ROWS)) {
+            fails(rig, EXITED);
+            assertFalse(back(rig.session(), "crm/").says(FILE_REPLACED));
+
+            rig.succeeds(rig.plan("billing/"), NEW);
+            rig.runs("billing/", NEW);
+
+            assertTrue(back(rig.session(), "crm/").says(FILE_REPLACED));
+        }
+    }
+
+    @Test
+    void anotherPluginThatTheRunHasMovedWellIsNotTakenBackFirst(@TempDir Path folder)
+            throws Exception {
+        PluginBuild from = Example.build("v0.1.0");
+        PluginBuild to = Example.build("v0.2.0");
+        List<Plugin> rows = new ArrayList<>(Plans.ROWS);
+        rows.addAll(
+                List.of(Example.row("audit/", "audit", from), Example.row("audit/", "audit", to)));
+        try (FailureRig rig = sharingFiles(folder, rows)) {
+            rig.remove("billing/");
+            rig.remove("payroll/");
+            rig.put(Example.mount("audit/", "audit", to.version(), from));
+            ReloadRun run =
+                    rig.record(
+                            rig.plan(rig.choice(Pace.ONE_BY_ONE, "audit/", "crm/")),
+                            r ->
+                                    r.sent(0)
+                                            .done(0)
+                                            .seen(0, 0, to)
+                                            .sent(1)
+                                            .answered(1, failed(EXITED))
+                                            .closed());
+            rig.put(Example.mount("audit/", "audit", to.version(), to));
+
+            Session session = rig.session();
+            NextSteps steps = session.nextSteps(session.series(run), session.read());
+            assertEquals(2, steps.of(Kind.GO_BACK).size(), steps::toString);
+            NextStep first = (NextStep) steps.recommended().orElseThrow().step();
+            assertEquals(Kind.GO_BACK, first.kind());
+            assertEquals(List.of(new MountPath("crm/")), first.mounts());
+        }
+    }
+
+    @Test
     void anotherBinaryUnderTheSameVersionHasNotFailed() throws Exception {
         AdvisedCluster site = restored(1);
         site.cluster.unregister(NEW);
@@ -211,22 +283,47 @@ class RestoredFileTest {
         assertTrue(back(site).says(FILE_REPLACED), "it may have arrived by now");
     }
 
-    /// The run ends before its probe, so only the answer tells of the failure.
     @ParameterizedTest
-    @CsvSource({"plugin exited before we could connect,false", "context canceled,true"})
-    void anErrorAloneCountsOnlyIfTheNewProgramRan(
+    @CsvSource({EXITED + ",false", "context canceled,true", "internal error,true"})
+    void anErrorAloneCountsOnlyIfTheNewProgramHasEnded(
             String error, boolean doubted, @TempDir Path folder) throws Exception {
-        try (FailureRig rig = new FailureRig(folder, Example.VAULT_1_20)) {
-            rig.databases(
-                    new Catalog(Plans.ROWS, List.of())
-                            .with(
-                                    Plans.ROWS.stream()
-                                            .collect(Collectors.toMap(p -> p, Plugin::name)),
-                                    Set.of()));
-            Answer failed = new Answer.Failed(500, error, List.of(new Answer.Item("crm/", error)));
-            rig.record(rig.plan("crm/"), r -> r.sent(0).answered(0, failed).closed());
+        try (FailureRig rig = sharingFiles(folder, Plans.ROWS)) {
+            fails(rig, error);
 
             assertEquals(doubted, back(rig.session(), "crm/").says(FILE_REPLACED));
         }
+    }
+
+    @Test
+    void aMountThatHasKeptItsOldProcessShowsNothingAboutTheFile(@TempDir Path folder)
+            throws Exception {
+        try (FailureRig rig = sharingFiles(folder, Plans.ROWS)) {
+            rig.record(
+                    rig.plan("crm/"),
+                    r -> r.sent(0).done(0).seen(0, 0, OLD).givenUp(0, 0, "no change").closed());
+            assertEquals(List.of("crm/ on bao-0"), rig.standing());
+
+            assertTrue(back(rig.session(), "crm/").says(FILE_REPLACED));
+        }
+    }
+
+    /// Only the two versions of `docs` share a file.
+    private static FailureRig sharingFiles(Path folder, List<Plugin> rows) throws Exception {
+        FailureRig rig = new FailureRig(folder, Example.VAULT_1_20);
+        rig.databases(
+                new Catalog(rows, List.of())
+                        .with(
+                                Plans.ROWS.stream().collect(Collectors.toMap(p -> p, Plugin::name)),
+                                Set.of()));
+        return rig;
+    }
+
+    /// The run ends before its probe, so only the answer tells of the failure.
+    private static void fails(FailureRig rig, String error) throws Exception {
+        rig.record(rig.plan("crm/"), r -> r.sent(0).answered(0, failed(error)).closed());
+    }
+
+    private static Answer failed(String error) {
+        return new Answer.Failed(500, error, List.of(new Answer.Item("crm/", error)));
     }
 }

@@ -50,13 +50,14 @@ public final class RestoredFiles {
         List<Assessed> found = new ArrayList<>();
         for (Assessed mount : mounts) {
             String version = working.get(mount.location());
-            if (version != null
-                    && mount.next() instanceof NextStart.Row(Plugin set, _)
+            if (version == null || !(mount.next() instanceof NextStart.Row(Plugin set, _))) {
+                continue;
+            }
+            Plugin old = files.rival(set, version).orElse(null);
+            if (old != null
                     && failures.getOrDefault(mount.location(), List.of()).stream()
-                            .anyMatch(f -> f.tried(set.build()))
-                    && files.rival(set, version)
-                            .filter(old -> files.nothingSince(set, old, node, asked))
-                            .isPresent()) {
+                            .filter(f -> f.tried(set.build()))
+                            .anyMatch(f -> files.nothingSince(f.at(), set, old, node, asked))) {
                 found.add(mount);
             }
         }
@@ -64,11 +65,11 @@ public final class RestoredFiles {
     }
 
     /// Returns true if the old build had lost both its process and its file. A wrong sum alone can mean that the new file is still
-    /// to come, and a reload that was canceled or got no answer may have ended no process.
+    /// to come, and a reload that was canceled, skipped or unanswered may have ended no process. So unknown words show nothing.
     private static boolean hadAnotherFile(FailedReload failure) {
         return switch (failure.sign()) {
             case DOWN -> true;
-            case NAMED -> PluginErrorGuide.programRan(failure.words());
+            case NAMED -> PluginErrorGuide.programEnded(failure.words());
             case SUSPECTED, UNANSWERED -> false;
         };
     }

@@ -24,6 +24,7 @@ import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.MountState;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -132,7 +133,7 @@ final class MoveRules {
         return List.of();
     }
 
-    /// Returns to each version that the mounts ran before.
+    /// Returns to each version that the mounts ran before. A restored file comes first, because other plugins of the run may work.
     static List<FollowUp> back(Situation s) {
         if (!s.hasSeries()) {
             return List.of();
@@ -144,6 +145,7 @@ final class MoveRules {
                                         List.copyOf(way.getValue()),
                                         way.getKey(),
                                         s.now().snapshot()))
+                        .sorted(Comparator.comparing(step -> !s.reachesRestored(step)))
                         .toList());
     }
 

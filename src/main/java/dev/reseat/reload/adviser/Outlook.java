@@ -32,7 +32,12 @@ record Outlook(Situation s, List<TriedStep> tried) {
                 && ((s.versionWorksNowhere() && !onlyUnsaved())
                         || failedTwice()
                         || needsOldFile()
-                        || !s.restored().isEmpty());
+                        || hasOldFile());
+    }
+
+    private boolean hasOldFile() {
+        return tried.stream()
+                .anyMatch(t -> t.goesBack() && t.unopposed() && s.reachesRestored(t.step()));
     }
 
     /// Until the new build is hopeless, that way back has an objection.

@@ -277,6 +277,12 @@ final class Situation {
         return restored;
     }
 
+    /// Returns true if a step reloads one of those mounts.
+    boolean reachesRestored(FollowUp step) {
+        Set<MountPath> reached = mountsOf(List.of(step));
+        return restored.stream().anyMatch(a -> reached.contains(a.mount().path()));
+    }
+
     /// A check can have seen them respond, while the newest reading still shows them down.
     private List<Assessed> findRestored() {
         List<Assessed> read = RestoredFiles.shownBy(mounts, now);

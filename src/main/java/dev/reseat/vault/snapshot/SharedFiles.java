@@ -7,6 +7,7 @@ import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.traits.ServerTraits;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -164,12 +165,17 @@ public final class SharedFiles {
 
     /// Returns true if Reseat knows nothing newer about a row's file at a node than the failure of a rival. A version that was
     /// registered since may have taken the file, and a later start may show that it has changed again.
-    public boolean nothingSince(Plugin failed, Plugin row, String node, NodeAddress asked) {
+    public boolean nothingSince(
+            Instant failure, Plugin failed, Plugin row, String node, NodeAddress asked) {
+        List<FileStart> tries =
+                startsAt(row, node, asked).filter(start -> isOf(start, failed)).toList();
         boolean noNewRival =
-                rivals(row).stream().noneMatch(r -> !r.equals(failed) && r.isHigherThan(row))
-                        || startsAt(row, node, asked).anyMatch(start -> isOf(start, failed));
+                rivals(row).stream()
+                        .filter(r -> !r.equals(failed) && r.isHigherThan(row))
+                        .allMatch(r -> tries.stream().anyMatch(start -> start.knewOf(r.build())));
         return noNewRival
                 && evidence(row, node, asked)
+                        .filter(start -> start.at().isAfter(failure))
                         .filter(start -> start.ran() != isOf(start, row))
                         .isEmpty();
     }
