@@ -529,6 +529,8 @@
                         <configuration>
                             <classpathScope>test</classpathScope>
                             <arguments combine.self="override">
+                                <!-- quick elections, so that a paused leader gets a successor -->
+                                <argument>-Draft.multiplier=1</argument>
                                 <argument>-classpath</argument>
                                 <classpath />
                                 <argument>dev.reseat.truth.Proof</argument>

@@ -12,6 +12,10 @@ final class NodeConfiguration {
     /// the standbys of OpenBao don't serve reads.
     static final String AUDIT_FILE = "audit.log";
 
+    /// A leader gives up if it hears no standby for 500 ms times this factor, and elections take longer by it too. With 1, a short
+    /// stall of a busy machine leaves a test without an active node.
+    private static final int MULTIPLIER = Integer.getInteger("raft.multiplier", 3);
+
     private NodeConfiguration() {}
 
     /// Configuration that all test servers share.
@@ -55,9 +59,6 @@ final class NodeConfiguration {
 
     /// Configures a node of a raft cluster. `ports` has two for each node: listener, then cluster. `announced` is the address
     /// that clients should use, and `raftPort` is the one for other nodes. The autopilot gives a new node its vote; by default it checks only every ten seconds.
-    ///
-    /// A leader gives up if it hears no standby for 500 ms times `performance_multiplier`, and elections take longer by that factor too.
-    /// With 1, a short stall of a busy machine leaves a test without an active node.
     static String raft(
             Product product,
             Path directory,
@@ -79,7 +80,7 @@ final class NodeConfiguration {
         storage "raft" {
           path = "%1$s/data"
           node_id = "%2$s"
-          performance_multiplier = 3
+          performance_multiplier = %9$d
           autopilot_update_interval = "200ms"
           autopilot_reconcile_interval = "200ms"
         %3$s}
@@ -101,7 +102,8 @@ final class NodeConfiguration {
                                 ports.get(2 * index + 1),
                                 announced,
                                 raftPort,
-                                ofListener ? extra : "")
+                                ofListener ? extra : "",
+                                MULTIPLIER)
                 + common(product, directory.resolve("plugins"))
                 + (ofListener ? "" : extra)
                 + "\n";
