@@ -231,33 +231,47 @@ class RestoredFileTest {
     @Test
     void anotherPluginThatTheRunHasMovedWellIsNotTakenBackFirst(@TempDir Path folder)
             throws Exception {
+        NextStep first = (NextStep) afterTwoPlugins(folder, NEW).recommended().orElseThrow().step();
+
+        assertEquals(Kind.GO_BACK, first.kind());
+        assertEquals(List.of(new MountPath("billing/"), new MountPath("crm/")), first.mounts());
+    }
+
+    @Test
+    void thatPluginIsNotTakenBackInsteadOfOneThatSomebodyElseHasChanged(@TempDir Path folder)
+            throws Exception {
+        NextSteps steps = afterTwoPlugins(folder, Example.build("v3.0.0"));
+
+        assertFalse(steps.of(Kind.GO_BACK).stream().anyMatch(steps::recommends), steps::toString);
+    }
+
+    /// One run moves another plugin and `billing/` well, and fails for `crm/`.
+    ///
+    /// @param billing the build that `billing/` has by the time of the advice
+    private static NextSteps afterTwoPlugins(Path folder, PluginBuild billing) throws Exception {
         PluginBuild from = Example.build("v0.1.0");
         PluginBuild to = Example.build("v0.2.0");
         List<Plugin> rows = new ArrayList<>(Plans.ROWS);
-        rows.addAll(
-                List.of(Example.row("audit/", "audit", from), Example.row("audit/", "audit", to)));
+        rows.add(Example.row("docs/", "docs", Example.build("v3.0.0")));
+        rows.add(Example.row("audit/", "audit", from));
+        rows.add(Example.row("audit/", "audit", to));
         try (FailureRig rig = sharingFiles(folder, rows)) {
-            rig.remove("billing/");
             rig.remove("payroll/");
             rig.put(Example.mount("audit/", "audit", to.version(), from));
             ReloadRun run =
                     rig.record(
-                            rig.plan(rig.choice(Pace.ONE_BY_ONE, "audit/", "crm/")),
-                            r ->
-                                    r.sent(0)
-                                            .done(0)
-                                            .seen(0, 0, to)
-                                            .sent(1)
-                                            .answered(1, failed(EXITED))
-                                            .closed());
+                            rig.plan(rig.choice(Pace.ONE_BY_ONE, "audit/", "billing/", "crm/")),
+                            r -> {
+                                r.sent(0).done(0).seen(0, 0, to);
+                                r.sent(1).answered(1, failed(EXITED)).seen(1, 0, NEW).closed();
+                            });
             rig.put(Example.mount("audit/", "audit", to.version(), to));
+            rig.put(Example.mount("billing/", "docs", billing.version(), billing));
 
             Session session = rig.session();
             NextSteps steps = session.nextSteps(session.series(run), session.read());
             assertEquals(2, steps.of(Kind.GO_BACK).size(), steps::toString);
-            NextStep first = (NextStep) steps.recommended().orElseThrow().step();
-            assertEquals(Kind.GO_BACK, first.kind());
-            assertEquals(List.of(new MountPath("crm/")), first.mounts());
+            return steps;
         }
     }
 
@@ -307,7 +321,7 @@ class RestoredFileTest {
         }
     }
 
-    /// Only the two versions of `docs` share a file.
+    /// Only the old and the new version of `docs` share a file.
     private static FailureRig sharingFiles(Path folder, List<Plugin> rows) throws Exception {
         FailureRig rig = new FailureRig(folder, Example.VAULT_1_20);
         rig.databases(
