@@ -238,7 +238,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
             return;
         }
         try {
-            new UnsavedRecall(memory(on.site()), on).all();
+            new UnsavedRecall(memory(on.site()), on).recallAll();
         } catch (JournalException e) {
             LOG.log(System.Logger.Level.WARNING, "the journal could not be asked", e);
         }
@@ -257,7 +257,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
                 progress -> {
                     if (plan.traits().hazards().revivedCannotSave()
                             && progress.run().verdict().isPresent()) {
-                        new UnsavedRecall(Ledger.of(progress.run()), on).all();
+                        new UnsavedRecall(Ledger.of(progress.run()), on).recallAll();
                     }
                 };
         try {

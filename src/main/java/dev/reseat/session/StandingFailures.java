@@ -91,7 +91,7 @@ final class StandingFailures {
                             known.writing());
             return;
         }
-        new UnsavedRecall(memory, connection).awaitingRestart();
+        new UnsavedRecall(memory, connection).recallAwaitingRestart();
         List<FailedReload> standing = new ArrayList<>();
         List<FailedReload> old = new ArrayList<>();
         List<FailedReload> past = new ArrayList<>(memory.past());
