@@ -428,7 +428,7 @@ public final class CheckAgain {
             return new Probe.CannotTell(NodeReader.NO_MOUNT);
         }
         Probe probe =
-                NodeReader.forCell(
+                NodeReader.servesIfOnlyAwaitsRestart(
                         probe(cluster, here, node.name(), node.asked()), run, place, cluster);
         if (open) {
             recorder.record((n, at) -> new ReloadEvent.Probed(n, at, place, probe, 0));

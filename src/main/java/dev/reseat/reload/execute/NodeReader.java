@@ -212,7 +212,8 @@ final class NodeReader {
 
     /// Keeps a remembered *can't save* from failing a later run, if the server shows no restart. It stays for a mount that this run may
     /// have revived.
-    static Probe forCell(Probe probe, ReloadRun run, CellRef place, Cluster cluster) {
+    static Probe servesIfOnlyAwaitsRestart(
+            Probe probe, ReloadRun run, CellRef place, Cluster cluster) {
         if (!(probe instanceof Probe.CannotSave)
                 || !cluster.awaitsRestart(
                         run.nodes().get(place.node()).asked(),
@@ -238,7 +239,7 @@ final class NodeReader {
         }
         Readings.Timed<Probe> sent = readings.ask(probeQuestion(mount));
         Probe probe =
-                forCell(
+                servesIfOnlyAwaitsRestart(
                         hangBudget.spend(sent.answer()),
                         recorder.run(),
                         new CellRef(mount, node),
