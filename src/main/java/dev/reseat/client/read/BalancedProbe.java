@@ -24,7 +24,7 @@ public record BalancedProbe(HttpConnection connection, NodesReader nodes, Revive
         int behind = nodes.takingTurnsAt(at);
         if (behind == 1
                 || !(first instanceof Probe.Serves)
-                || !revived.traits().get().othersRunPlugins()
+                || !revived.traits().othersRunPlugins()
                 || connection.renewal().limited()) {
             return first;
         }

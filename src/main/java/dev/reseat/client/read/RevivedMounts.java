@@ -23,20 +23,22 @@ import tools.jackson.databind.JsonNode;
 
 /// Remembers mounts without a backend. If a reload revives one, its server can't write for it until another node is active,
 /// also after further reloads, and no answer shows that (Vault, and OpenBao up to 2.6). Thread-safe.
-///
-/// @param reloaded the end of each mount's newest good reload
-/// @param withoutHa the servers that have answered that they have no high availability. They show no restart.
-public record RevivedMounts(
-        ReadClient client,
-        Supplier<ServerTraits> traits,
-        InstantSource clock,
-        Map<Place, Seen> seen,
-        Map<MountLocation, Instant> reloaded,
-        Set<NodeAddress> withoutHa) {
-    record Place(NodeAddress node, MountLocation mount) {}
+public final class RevivedMounts {
+    private final ReadClient client;
+    private final Supplier<ServerTraits> traits;
+    private final InstantSource clock;
+    private final Map<Place, Seen> seen;
+
+    /// The end of each mount's newest good reload.
+    private final Map<MountLocation, Instant> reloaded;
+
+    /// The servers that have answered that they have no high availability. They show no restart.
+    private final Set<NodeAddress> withoutHa;
+
+    private record Place(NodeAddress node, MountLocation mount) {}
 
     /// A mount that was found unable to save.
-    sealed interface Seen {
+    private sealed interface Seen {
         /// Tells a mount from a later one at its path. Empty if unknown.
         String accessor();
 
@@ -51,25 +53,39 @@ public record RevivedMounts(
     }
 
     public RevivedMounts(ReadClient client, Supplier<ServerTraits> traits, InstantSource clock) {
-        this(
-                client,
-                traits,
-                clock,
-                new ConcurrentHashMap<>(),
-                new ConcurrentHashMap<>(),
-                ConcurrentHashMap.newKeySet());
+        this.client = client;
+        this.traits = traits;
+        this.clock = clock;
+        this.seen = new ConcurrentHashMap<>();
+        this.reloaded = new ConcurrentHashMap<>();
+        this.withoutHa = ConcurrentHashMap.newKeySet();
+    }
+
+    private RevivedMounts(RevivedMounts shared, ReadClient client) {
+        this.client = client;
+        this.traits = shared.traits;
+        this.clock = shared.clock;
+        this.seen = shared.seen;
+        this.reloaded = shared.reloaded;
+        this.withoutHa = shared.withoutHa;
+    }
+
+    ReadClient client() {
+        return client;
+    }
+
+    ServerTraits traits() {
+        return traits.get();
     }
 
     /// Returns a view of the same data whose probes have another time limit.
     public RevivedMounts within(Duration limit) {
-        return new RevivedMounts(
-                client.probingWithin(limit), traits, clock, seen, reloaded, withoutHa);
+        return new RevivedMounts(this, client.probingWithin(limit));
     }
 
     /// Returns a view of the same data with [ReadClient#repeatingProbes()].
     RevivedMounts repeating() {
-        return new RevivedMounts(
-                client.repeatingProbes(), traits, clock, seen, reloaded, withoutHa);
+        return new RevivedMounts(this, client.repeatingProbes());
     }
 
     /// Adds what a run has found out. It replaces an older finding, which a restart may have ended.
