@@ -19,12 +19,15 @@ final class HeaderSorting<R> {
     HeaderSorting(TableView<R> table, ObjectProperty<Sorting> sorting) {
         this.table = table;
         this.sorting = sorting;
+        // A new policy runs at once. The empty headers must not replace the stored sorting.
+        applying = true;
         table.setSortPolicy(_ -> {
             if (!applying) {
                 sorting.set(clicked());
             }
             return true;
         });
+        applying = false;
         sorting.addListener((_, _, _) -> apply());
     }
 

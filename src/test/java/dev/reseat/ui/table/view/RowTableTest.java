@@ -220,6 +220,27 @@ class RowTableTest {
 
     /// The keyboard doesn't reach the headers.
     @Test
+    void theSortingSurvivesEveryStart() {
+        Toolkit.run(() -> {
+            var stored = FakeServices.preferences();
+            Sorting sorting = Sorting.AS_GIVEN.only("weight").only("weight").also("name");
+            Stones.table(stored).data().sortingProperty().set(sorting);
+
+            TableModel<Stone> next = Stones.table(stored);
+            RowTable<Stone> view = Stones.view(next, selection);
+            laidOut(Pictures.scene(view, Theme.LIGHT, 400, 300));
+            next.columns().move("name", 1);
+
+            assertEquals("Mühlstein", view.getItems().getFirst().name());
+            assertEquals(2, view.getSortOrder().size());
+            assertEquals(sorting, Stones.table(stored).data().sortingProperty().get());
+
+            view.getSortOrder().clear();
+            assertEquals(Sorting.AS_GIVEN, Stones.table(stored).data().sortingProperty().get());
+        });
+    }
+
+    @Test
     void theColumnsMenuSortsByEachColumnThatIsOffered() {
         model.columns().offer("kind", false);
         Menu sort = (Menu) new ColumnMenus(model, (_, _) -> {}).byColumn(table).getFirst();
