@@ -156,15 +156,30 @@ final class HeaderView extends HBox {
         if (tokenWarns && narrow) {
             wanted.remove(replaced);
         }
-        List<Region> shown = fitting(wanted);
-        // The badge for replaced files gives way before name or namespace is cut at all.
-        if (shown.contains(replaced) && needed(shown, true) > room()) {
-            wanted.remove(replaced);
-            shown = fitting(wanted);
+        if (wanted.contains(replaced)) {
+            makeRoomForReplaced(wanted);
         }
+        List<Region> shown = fitting(wanted);
         for (Region part : givesWay) {
             Visibility.show(part, shown.contains(part) && !isBlank(part));
         }
+    }
+
+    /// Drops parts so that the badge for replaced files cuts neither name nor namespace. Drops the badge if that isn't enough.
+    private void makeRoomForReplaced(List<Region> wanted) {
+        for (Region part : List.of(note, product)) {
+            if (!fitsWhole(wanted)) {
+                wanted.remove(part);
+            }
+        }
+        if (!fitsWhole(wanted)) {
+            List<Region> withoutToken = wanted.stream().filter(p -> !p.equals(token)).toList();
+            wanted.remove(!tokenWarns && fitsWhole(withoutToken) ? token : replaced);
+        }
+    }
+
+    private boolean fitsWhole(List<Region> parts) {
+        return needed(parts, true) <= room();
     }
 
     /// Drops the first parts until the others fit.

@@ -7,6 +7,7 @@ import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeClock;
 import dev.reseat.fakes.LivingCluster;
 import dev.reseat.fakes.Plans;
+import dev.reseat.fakes.SampleCluster;
 import dev.reseat.ui.window.fixtures.Gallery;
 import dev.reseat.ui.window.fixtures.Headless;
 import dev.reseat.ui.window.fixtures.Pictures;
@@ -30,16 +31,24 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReplacedBadgeTest {
     private static final String BADGE = "#window-replaced";
 
-    private static Node header(boolean replaced, int width) {
+    private static SampleWindow window(boolean replaced) {
         LivingCluster cluster =
                 new LivingCluster(Example.BAO_2_7, 2, new FakeClock()).listingEachNode();
         if (replaced) {
             cluster.putFile(Plans.NEW);
         }
-        Scene scene =
-                SampleWindow.connected(
-                                cluster.snapshot(), Environment.PRODUCTION, SampleWindow.past())
-                        .shown(width, 640);
+        return SampleWindow.connected(
+                cluster.snapshot().withToken(SampleCluster.full().token()),
+                Environment.PRODUCTION,
+                SampleWindow.past());
+    }
+
+    private static Node header(boolean replaced, int width) {
+        return header(window(replaced), width);
+    }
+
+    private static Node header(SampleWindow window, int width) {
+        Scene scene = window.shown(width, 640);
         // The first pass decides what to hide.
         Pictures.pulse(scene);
         Pictures.pulse(scene);
@@ -61,7 +70,7 @@ class ReplacedBadgeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {900, 1100, 1130, 1160})
+    @ValueSource(ints = {900, 960})
     void itGivesWayBeforeNameOrNamespaceIsCut(int width) {
         Toolkit.run(() ->
                 assertEquals(
@@ -69,19 +78,41 @@ class ReplacedBadgeTest {
                         nameAndNamespace(header(true, width))));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1100, 1160, 1320})
+    void theProductGivesWayFirst(int width) {
+        Toolkit.run(() -> {
+            List<String> words = words(header(true, width));
+
+            assertTrue(words.contains("File of 2 mounts replaced?"), words::toString);
+            assertEquals(width == 1320, words.contains(Example.BAO_2_7.label()));
+        });
+    }
+
+    @Test
+    void aTokenThatEndsSoonStays() {
+        Toolkit.run(() -> {
+            SampleWindow window = window(true);
+            window.pass(44 * 60);
+            List<String> words = words(header(window, 1100));
+
+            assertTrue(words.contains("token 3 min left"), words::toString);
+        });
+    }
+
     @Test
     void onceItHasGivenWayEverythingElseIsBackAndTheTooltipSaysIt() {
         Toolkit.run(() -> {
-            Node header = header(true, 1100);
+            Node header = header(true, 900);
 
-            assertEquals(words(header(false, 1100)), words(header));
+            assertEquals(words(header(false, 900)), words(header));
             String tooltip = ((Label) header.lookup(".strong")).getTooltip().getText();
             assertTrue(tooltip.contains("File of 2 mounts replaced?"), tooltip);
         });
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1050, 1320})
+    @ValueSource(ints = {1050, 1100, 1130, 1160, 1320})
     void itStaysWhereItCutsNothing(int width) {
         Toolkit.run(() -> {
             Node header = header(true, width);
