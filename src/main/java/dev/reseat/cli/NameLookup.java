@@ -1,7 +1,6 @@
 package dev.reseat.cli;
 
 import dev.reseat.reload.ReloadTarget.OfPlugin;
-import dev.reseat.text.HiddenCharacters;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Part;
@@ -27,7 +26,7 @@ import java.util.stream.Stream;
 
 /// Finds what the user has named in a cluster. A name counts as wrong only if its list could be read. Pure.
 record NameLookup(Assessment now) {
-    private static final Pattern COMMA = Pattern.compile("\\s*,\\s*");
+    private static final Pattern COMMA = Pattern.compile(",\\s*");
 
     List<MountPath> mounts(List<String> typed) throws CommandFailure {
         Map<String, MountPath> all = new LinkedHashMap<>();
@@ -35,7 +34,7 @@ record NameLookup(Assessment now) {
         Set<MountPath> found = new TreeSet<>();
         for (String text : typed) {
             // A path can have a comma too.
-            boolean list = text.matches(".*[^,\\s].*") && mount(text, all).isEmpty();
+            boolean list = text.matches("(?s).*[^,\\s].*") && mount(text, all).isEmpty();
             for (String name : list ? COMMA.splitAsStream(text).toList() : List.of(text)) {
                 found.add(
                         mount(name, all)
@@ -49,16 +48,17 @@ record NameLookup(Assessment now) {
     private Optional<MountPath> mount(String name, Map<String, MountPath> all)
             throws CommandFailure {
         String path = path(name);
-        MountPath mount = all.getOrDefault(path, all.get(HiddenCharacters.inName(path)));
-        if (mount == null) {
+        Optional<MountPath> mount = MountPath.find(name, all);
+        if (mount.isEmpty()) {
             need(
                     "the mount " + path,
                     path.startsWith("auth/") ? now.snapshot().auths() : now.snapshot().secrets());
         }
-        return Optional.ofNullable(mount);
+        return mount;
     }
 
-    private static String path(String name) {
+    private static String path(String typed) {
+        String name = typed.stripTrailing();
         return name.endsWith("/") ? name : name + "/";
     }
 

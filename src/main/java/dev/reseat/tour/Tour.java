@@ -28,7 +28,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -251,7 +253,8 @@ public final class Tour {
     }
 
     private int reloadWhatWasAsked() throws Stuck, IOException {
-        List<MountPath> paths = request.realServer() ? request.mounts() : needingReload();
+        List<MountPath> paths =
+                request.realServer() ? resolve(request.mounts(), assessment()) : needingReload();
         if (paths.isEmpty()) {
             return unsent(
                     Verdict.Word.NOTHING_MATCHED,
@@ -295,6 +298,13 @@ public final class Tour {
                                 .map(a -> a.mount().path())
                                 .toList())
                 .orElse(List.of());
+    }
+
+    /// Finds the mounts that the user has named. A path that matches none stays as typed.
+    static List<MountPath> resolve(List<MountPath> typed, Assessment seen) {
+        Map<String, MountPath> all = new HashMap<>();
+        seen.mounts().forEach(a -> all.put(a.mount().path().value(), a.mount().path()));
+        return typed.stream().map(p -> MountPath.find(p.value(), all).orElse(p)).toList();
     }
 
     /// Names mounts that don't exist, and some that do.

@@ -95,8 +95,27 @@ class CommandErrorsTest {
         }
     }
 
+    @Test
+    void trailingWhitespaceIsIgnoredUnlessAMountHasIt() {
+        try (PracticeCluster cluster =
+                CommandUser.oneNode("one", List.of("a/", "b/", "b /", "b,c/"))) {
+            CommandUser user = new CommandUser(folder).at(cluster);
+
+            for (String typed : List.of("a\r", "a/ ", "a/ \r\n", "a\r/")) {
+                assertEquals(List.of("a/"), mounts(user, typed));
+            }
+            assertEquals(List.of("a/", "b/"), mounts(user, "a\r,b\r"));
+            assertEquals(List.of("b,c/"), mounts(user, "b,c\r"));
+            assertEquals(List.of("b /"), mounts(user, "b "));
+            assertEquals(List.of("b /"), mounts(user, "b \r"));
+            assertEquals(List.of("a/", "b /"), mounts(user, "b , a"));
+            user.json("reload --mount d/\r").refused(2, "UNKNOWN_NAME").says("no mount d/.");
+            user.json("reload --mount \r").refused(2, "UNKNOWN_NAME");
+        }
+    }
+
     private static List<String> mounts(CommandUser user, String typed) {
-        return user.json("reload --dry-run --mount " + typed)
+        return user.run(List.of("reload", "--dry-run", "--json", "--mount", typed))
                 .ends(0)
                 .texts("/plan/choice/target/mounts");
     }

@@ -48,6 +48,15 @@ class TourLinesTest {
     }
 
     @Test
+    void trailingWhitespaceOfAMountIsIgnored() {
+        assertEquals(
+                List.of(MountPath.auth("corp"), MountPath.auth("nowhere")),
+                Tour.resolve(
+                        List.of(MountPath.auth("corp/\r"), MountPath.auth("nowhere")),
+                        Assessment.of(SampleCluster.full())));
+    }
+
+    @Test
     void aTokenThatSeesNoMountsIsToldSo() {
         Part<List<Mount>> none =
                 new Part.Partial<>(List.of(), SampleCluster.READ, SampleCluster.GONE);

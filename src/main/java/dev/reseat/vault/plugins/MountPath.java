@@ -1,5 +1,8 @@
 package dev.reseat.vault.plugins;
 
+import dev.reseat.text.HiddenCharacters;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Path of a mount in its namespace, spelled as a reload expects it. It ends in a slash, and auth methods start with
@@ -32,6 +35,21 @@ public record MountPath(String value) implements Comparable<MountPath> {
     /// Creates an auth method's path from a key of `sys/auth`, which omits `auth/`.
     public static MountPath auth(String key) {
         return new MountPath(AUTH + slashed(key));
+    }
+
+    /// Finds the mount that a user has named. Drops trailing whitespace, such as a carriage return, only until a mount matches.
+    ///
+    /// @param all the known paths by their values
+    public static Optional<MountPath> find(String typed, Map<String, MountPath> all) {
+        String path = slashed(typed);
+        while (true) {
+            MountPath found = all.getOrDefault(path, all.get(HiddenCharacters.inName(path)));
+            int last = path.length() - 2;
+            if (found != null || last < 0 || !Character.isWhitespace(path.charAt(last))) {
+                return Optional.ofNullable(found);
+            }
+            path = slashed(path.substring(0, last));
+        }
     }
 
     private static String slashed(String key) {
