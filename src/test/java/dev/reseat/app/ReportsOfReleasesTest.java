@@ -18,8 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A report that is saved again equals the one in the ticket. The folder `reports` has what the release itself saved, named after
-/// the runs. Both releases have a series of a failure, a repair and `--continue`. `d8f52bcc` adds ways back to shared files, a database
+/// the runs. Each release has a series of a failure, a repair and `--continue`. `d8f52bcc` adds ways back to shared files, a database
 /// engine's reload, and a Vault with file storage. There it said *can't save* after reviving two mounts, and again after a restart.
+/// `4bb2a9c4` adds denied and excused test reads, and good runs whose plans still ask for a restart.
 class ReportsOfReleasesTest {
     private static final Path STORED = Path.of("src/test/resources/stored");
     private static final Pattern IN_UTC = Pattern.compile("[0-9-]{10} [0-9:]{8} \\+00:00");
@@ -36,7 +37,10 @@ class ReportsOfReleasesTest {
         "a0cb0bdc, json, 6",
         "d8f52bcc, md, 18",
         "d8f52bcc, csv, 18",
-        "d8f52bcc, json, 7"
+        "d8f52bcc, json, 7",
+        "4bb2a9c4, md, 17",
+        "4bb2a9c4, csv, 17",
+        "4bb2a9c4, json, 6"
     })
     void reportsOfOldRunsStayByteForByte(String commit, String extension, int count)
             throws IOException {

@@ -25,6 +25,7 @@ import dev.reseat.profile.ClusterIdentity;
 import dev.reseat.profile.ClusterMemory;
 import dev.reseat.profile.Directories;
 import dev.reseat.profile.SavedConnection;
+import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.ReportFormat;
@@ -220,7 +221,8 @@ class StoredByReleasesTest {
         "fb8749e4, 127.0.87.20, e3515db3-3901-82f3-dbf2-538274813181 461747ee-136a-a62c-e731-71371d3d91d7 15da08fa-9c2e-8542-2a09-1da8366d2d0c",
         "bfa94c71, 127.0.85.11, 045216ba-c723-1dd0-2286-729bded24e69 c4078903-527b-4872-6579-347ddba5e597",
         "a0cb0bdc, 127.1.81.11, 5752744a-1ec6-641f-fa14-e837ea2b461b e572608b-0b7b-d920-d9fd-4f842de69ee5",
-        "d8f52bcc, 127.0.54.11, 7ab1463a-d427-aca4-a1e2-78b888ab6ac4 a93933b4-8681-5f12-1a32-e3890a6fe676 68d5fda8-6417-0463-bc38-105ca3e84718"
+        "d8f52bcc, 127.0.54.11, 7ab1463a-d427-aca4-a1e2-78b888ab6ac4 a93933b4-8681-5f12-1a32-e3890a6fe676 68d5fda8-6417-0463-bc38-105ca3e84718",
+        "4bb2a9c4, 127.0.60.11, d01a18fc-2870-c020-76e7-595aab1fc4cd a1cbabab-260e-b47d-4a66-1f2b1be0679e"
     })
     void connectionsOfRealServersKeepTheirClusterIds(String commit, String last, String ids) {
         assertEquals(
@@ -388,6 +390,7 @@ class StoredByReleasesTest {
     /// `bfa94c71` restart the user's own sign-in, move mounts in one request, and strand a neighbor. Those of `a0cb0bdc`
     /// share a file with a rival, repair mounts that are down on all nodes, and say what they couldn't check. Those of `d8f52bcc`
     /// name the runs that they continue, go global for a silent standby, join a process, and give database connections a rival.
+    /// Those of `4bb2a9c4` have denied, forwarded and excused test reads, and the checks `AWAITS_RESTART` and `ABANDONED_VERSION`.
     /// Each release has itself ended all killed runs but the last.
     @ParameterizedTest
     @CsvSource({
@@ -397,7 +400,8 @@ class StoredByReleasesTest {
         "fb8749e4, 21, 17085d24",
         "bfa94c71, 11, b7254e5d",
         "a0cb0bdc, 22, 77f17155",
-        "d8f52bcc, 19, 8a8bcefd"
+        "d8f52bcc, 19, 8a8bcefd",
+        "4bb2a9c4, 18, a1cab92f"
     })
     void runsReadAsTheyDid(String commit, int count, String killed) throws IOException {
         CommandUser user = new CommandUser(written(commit).state());
@@ -415,6 +419,42 @@ class StoredByReleasesTest {
             Set<String> changed =
                     id.startsWith(killed) ? Set.of("at", "time", "rules", "topic") : Set.of();
             assertKept(then, user.json("history " + id).ends(0).json(), changed, id);
+        }
+    }
+
+    /// The new version denied the read on the active node. Before that move, one standby forwarded it, and the other failed it.
+    @Test
+    void standbysStayExcusedFromAReadThatAReloadHasBroken() throws Exception {
+        ReloadPlan repair = plan("4bb2a9c4", "a1cb61a5");
+        TestRead read = new TestRead("billing/info");
+
+        assertTrue(repair.deniedByReload(read));
+        assertEquals(
+                List.of(true, false, false),
+                repair.nodes().stream().map(n -> repair.needsAgain(read, n)).toList());
+    }
+
+    /// The token lacked the right, so the series had stopped at each of the first two nodes.
+    @Test
+    void aReadThatTheTokenWasDeniedStaysLeftToTheUser() throws Exception {
+        ReloadPlan last = plan("4bb2a9c4", "cde2cb1e");
+        TestRead read = new TestRead("crm/info");
+
+        assertFalse(last.deniedByReload(read));
+        assertEquals(
+                List.of(true, true, false),
+                last.nodes().stream().map(n -> last.askedByHand(read, n)).toList());
+    }
+
+    private ReloadPlan plan(String commit, String run) throws Exception {
+        try (Journal journal =
+                SqliteJournal.open(written(commit).journalFile(), Clock.systemUTC())) {
+            Journal.Summary row =
+                    journal.recent(100).stream()
+                            .filter(r -> r.run().value().startsWith(run))
+                            .findFirst()
+                            .orElseThrow();
+            return journal.read(row.run()).orElseThrow().run().plan();
         }
     }
 
@@ -448,6 +488,8 @@ class StoredByReleasesTest {
     /// `a0cb0bdc`: On Vault, `payroll/` couldn't initialize.
     ///
     /// `d8f52bcc`: On OpenBao, `crm/` and its neighbor are down on a standby. On Vault, `payroll/` couldn't initialize.
+    ///
+    /// `4bb2a9c4`: On OpenBao, `billing/` is down on a standby. On Vault with file storage, `payroll/` couldn't initialize.
     @ParameterizedTest
     @CsvSource({
         "edd6dc3c, openbao, 6",
@@ -461,7 +503,9 @@ class StoredByReleasesTest {
         "bfa94c71, vault, 3",
         "a0cb0bdc, vault, 1",
         "d8f52bcc, openbao, 2",
-        "d8f52bcc, vault, 1"
+        "d8f52bcc, vault, 1",
+        "4bb2a9c4, openbao, 1",
+        "4bb2a9c4, vault, 1"
     })
     void failuresThatStoodStillStand(String commit, String server, int count) throws IOException {
         JsonNode status = status(commit, server);
@@ -486,7 +530,9 @@ class StoredByReleasesTest {
         "bfa94c71, vault",
         "a0cb0bdc, vault",
         "d8f52bcc, openbao",
-        "d8f52bcc, vault"
+        "d8f52bcc, vault",
+        "4bb2a9c4, openbao",
+        "4bb2a9c4, vault"
     })
     void failuresThatStoodAreNotesAfterALateUpgrade(String commit, String server)
             throws IOException {

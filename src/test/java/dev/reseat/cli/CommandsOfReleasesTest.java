@@ -57,7 +57,8 @@ class CommandsOfReleasesTest {
                         "fb8749e4",
                         "bfa94c71",
                         "a0cb0bdc",
-                        "d8f52bcc")) {
+                        "d8f52bcc",
+                        "4bb2a9c4")) {
             Files.readAllLines(Path.of("src/test/resources/stored", commit, "commands.txt"))
                     .stream()
                     .filter(promise -> !kept.contains(promise))
