@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /// Finds what the user has named in a cluster. A name counts as wrong only if its list could be read. Pure.
 record NameLookup(Assessment now) {
-    private static final Pattern COMMA = Pattern.compile(",\\s*");
+    private static final Pattern COMMA = Pattern.compile("\\s*,\\s*");
 
     List<MountPath> mounts(List<String> typed) throws CommandFailure {
         Map<String, MountPath> all = new LinkedHashMap<>();

@@ -108,7 +108,7 @@ class CommandErrorsTest {
             assertEquals(List.of("b,c/"), mounts(user, "b,c\r"));
             assertEquals(List.of("b /"), mounts(user, "b "));
             assertEquals(List.of("b /"), mounts(user, "b \r"));
-            assertEquals(List.of("a/", "b /"), mounts(user, "b , a"));
+            assertEquals(List.of("a/", "b/"), mounts(user, "b , a"));
             user.json("reload --mount d/\r").refused(2, "UNKNOWN_NAME").says("no mount d/.");
             user.json("reload --mount \r").refused(2, "UNKNOWN_NAME");
         }
