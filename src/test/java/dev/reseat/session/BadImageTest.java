@@ -65,6 +65,10 @@ class BadImageTest {
             Offer back = site.advice().of(Kind.GO_BACK).getFirst();
             assertTrue(back.before().getFirst().text().startsWith("Restore the file or the image"));
             assertTrue(back.before().getFirst().command().contains(OLD.sha256()));
+            assertEquals(
+                    List.of(),
+                    site.advice().notes().stream().filter(n -> n.startsWith("Going back")).toList(),
+                    "notes stand above the steps of the retry");
             assertEquals(MOUNTS.size(), site.plan(back).mounts().size());
             assertEquals(
                     List.of(OLD.version()),

@@ -71,7 +71,7 @@ sealed interface Objection {
 
     /// The earlier version may fail too.
     ///
-    /// @param note empty after a good run
+    /// @param note empty after a good run, or if a manual step says it all
     /// @param asked true if another manual step already asks to make sure of that version
     record Relapse(Optional<String> note, boolean asked) implements Objection {
         @Override

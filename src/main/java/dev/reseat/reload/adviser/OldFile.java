@@ -45,12 +45,14 @@ record OldFile(Situation s, FailedReplacement move) {
                 && !oldVersionHasFailed()) {
             return Optional.empty();
         }
-        String why = "Going back to %s needs its old file.".formatted(move.left().fullName());
-        if (!users.isEmpty()) {
-            why += " %s could then go down.".formatted(Plurals.some(users));
+        if (users.isEmpty() || !s.troubled()) {
+            // Its own manual step asks for the old file.
+            return Optional.of(new Objection.Relapse(Optional.empty(), true));
         }
-        return Optional.of(
-                new Objection.Relapse(s.troubled() ? Optional.of(why) : Optional.empty(), true));
+        String why =
+                "Reseat doesn’t recommend restoring the file of %s, because %s could then go down."
+                        .formatted(move.left().fullName(), Plurals.some(users));
+        return Optional.of(new Objection.Relapse(Optional.of(why), true));
     }
 
     /// Names the mounts of any namespace that may work with the new build, and that the way back leaves out.
