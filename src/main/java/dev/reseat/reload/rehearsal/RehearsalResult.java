@@ -83,7 +83,7 @@ public record RehearsalResult(List<Trial> trials, String left) {
     public record CannotTell(String why, boolean fileReplaced) implements Outcome {
         static final CannotTell WITHOUT_VARIABLES =
                 new CannotTell(
-                        "it didn’t start without its environment variables, which a rehearsal can’t pass on");
+                        "it didn’t start without its environment variables and your mounts’ options, which a rehearsal doesn’t pass on");
 
         public CannotTell(String why) {
             this(why, false);

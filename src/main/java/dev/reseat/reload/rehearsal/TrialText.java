@@ -42,7 +42,7 @@ public final class TrialText {
                     Pattern.CASE_INSENSITIVE);
 
     private static final String NO_ENVIRONMENT =
-            " It was tried without environment variables, because the catalog doesn’t reveal them.";
+            " It was tried without environment variables, which the catalog doesn’t reveal, and without your mounts’ options.";
 
     private static final Pattern ENDED =
             Pattern.compile(
