@@ -266,7 +266,12 @@ public record Check(
                 || code == Code.ABSENT_NODES
                 || code == Code.STARTS_LATER
                 || code == Code.FILE_UNCHECKED
-                || (code == Code.AWAITS_RESTART && level == Level.WARNING);
+                || code == Code.AWAITS_RESTART;
+    }
+
+    /// Returns true if it only reminds of a restart, which the user has most likely done.
+    public boolean onlyRemindsOfRestart() {
+        return code == Code.AWAITS_RESTART && level == Level.NOTE;
     }
 
     /// Returns true if this plan makes harm likelier or worse. The level alone doesn't tell: some warnings hold for every plan on a

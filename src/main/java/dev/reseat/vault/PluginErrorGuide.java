@@ -94,6 +94,8 @@ public final class PluginErrorGuide {
         LEAD_LOST,
         /// No reload starts this build on a standby.
         OLD_SDK,
+        /// The server can't write for a mount that a reload has revived.
+        CANNOT_SAVE,
         OTHER
     }
 
@@ -341,6 +343,7 @@ public final class PluginErrorGuide {
                                     "cannot write to storage during setup",
                                     "The plugin can’t save anything, usually because it was down when this node became active.",
                                     "Let another node lead: step the active one down. If there is no other, restart the server.")
+                            .is(Fault.CANNOT_SAVE)
                             .only(Request.RELOAD),
                     // seen on OpenBao 2.7.2
                     new Known(
@@ -465,6 +468,11 @@ public final class PluginErrorGuide {
     /// Returns true if the words may come from a program that has started. Unknown words may.
     public static boolean mayBePluginsOwn(String words) {
         return known(words, Request.RELOAD).filter(k -> k.fault() != Fault.PLUGINS_OWN).isEmpty();
+    }
+
+    /// Returns true if the server has refused a write of the plugin.
+    public static boolean storageReadOnly(String words) {
+        return is(Fault.CANNOT_SAVE, words) || words.contains("cannot write to readonly storage");
     }
 
     /// Returns true if the words only say that the node is no longer active.

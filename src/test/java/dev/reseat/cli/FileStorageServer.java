@@ -27,8 +27,6 @@ final class FileStorageServer implements AutoCloseable {
     static final String AS_OPENBAO = "{\"ha_enabled\":false}";
 
     private static final String SUM = "a".repeat(64);
-    private static final String CRM_FAILED =
-            "{\"errors\":[\"1 error occurred:\\n\\t* cannot reload plugin on \\\"crm/\\\": no schema\\n\\n\"]}";
 
     /// The answer to `sys/leader`; empty if that request fails.
     volatile String leader = AS_VAULT;
@@ -36,6 +34,8 @@ final class FileStorageServer implements AutoCloseable {
     volatile boolean withoutBackends = true;
 
     volatile Reload reload = Reload.WORKS;
+
+    volatile String errorOfCrm = "no schema";
 
     enum Reload {
         WORKS,
@@ -99,7 +99,10 @@ final class FileStorageServer implements AutoCloseable {
                     return json(504, "");
                 }
                 case FAILS_FOR_CRM -> {
-                    return json(500, CRM_FAILED);
+                    return json(
+                            500,
+                            "{\"errors\":[\"1 error occurred:\\n\\t* cannot reload plugin on \\\"crm/\\\": %s\\n\\n\"]}"
+                                    .formatted(errorOfCrm));
                 }
                 case STARTS_NOTHING -> {
                     return json(500, "{\"errors\":[\"checksums did not match\"]}");

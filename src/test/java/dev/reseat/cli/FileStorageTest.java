@@ -111,6 +111,46 @@ class FileStorageTest {
     }
 
     @Test
+    void aFailedInitializationIsRememberedForItsMountAlone() {
+        server.reload = Reload.FAILS_FOR_CRM;
+        run("reload --mount billing/ --mount crm/ --pace together --yes").ends(3);
+
+        Result status = run("status --check").ends(3);
+        assertTrue(status.text("/mounts/1/why").contains("no schema"));
+        assertEquals(List.of("LAST_RELOAD_FAILED", "CANNOT_SAVE"), status.texts("/concerns"));
+        assertEquals("crm/", status.text("/failedReloads/0/path"));
+        assertEquals("", status.text("/failedReloads/1/path"));
+
+        server.reload = Reload.WORKS;
+        run(RELOAD).ends(0);
+        run("status --check").ends(0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"cannot write to storage during setup", "cannot write to readonly storage"})
+    void aRefusedWriteIsOnlyCannotSave(String error) {
+        server.reload = Reload.FAILS_FOR_CRM;
+        server.errorOfCrm = "migration: " + error;
+        run("reload --mount billing/ --mount crm/ --pace together --yes").ends(3);
+
+        assertEquals(List.of("CANNOT_SAVE"), run("status --check").ends(3).texts("/concerns"));
+    }
+
+    @Test
+    void eachLaterResultRepeatsTheNoteOfItsPlan() {
+        run(RELOAD)
+                .ends(3)
+                .says(
+                        "it responds again, but can’t save anything until another node becomes active, or the server restarts");
+        run(RELOAD).ends(0);
+
+        Result upgrade = run("reload --plugin lab --to v1.1.0 --yes").ends(0);
+        assertEquals("VERIFIED", upgrade.text("/verdict/word"));
+        assertTrue(upgrade.text("/verdict/beside").contains(UNLESS));
+    }
+
+    @Test
     void aReloadThatStartsNothingLeavesItANote() {
         reloadInASecondOutage(Reload.STARTS_NOTHING);
         // The user restores the file, and restarts the server.

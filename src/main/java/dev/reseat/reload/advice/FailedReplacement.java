@@ -82,7 +82,7 @@ public record FailedReplacement(
         return to.map(row -> new Change(from, row));
     }
 
-    /// A standby that can't migrate says nothing against a build. A mount that can't save has no failure in the results.
+    /// A standby that can't migrate says nothing against a build. A mount that only can't save has no failure in the results.
     private static boolean failedIn(ReloadRun run, Plugin row) {
         boolean redirected =
                 run.plan().steps().stream()

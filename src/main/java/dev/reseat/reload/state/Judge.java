@@ -185,9 +185,10 @@ public final class Judge {
 
     private CellState afterDone(PlannedMount planned, Cell cell, boolean asked) {
         if (cannotSave(cell)) {
+            String restart = rules.namesRestartAsCure() ? ", or the server restarts" : "";
             return cell.probe() == null
                     ? new CellState.Reloading()
-                    : new CellState.Failed(CANNOT_SAVE);
+                    : new CellState.Failed(CANNOT_SAVE + restart);
         }
         CellState state = byReading(planned, cell);
         if (state instanceof CellState.Unverified

@@ -9,6 +9,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.Verdict;
 import dev.reseat.vault.Cluster;
+import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.ReloadStatus;
@@ -286,9 +287,13 @@ public final class ReloadRun {
 
     /// The checks of the plan that still hold. A new active node has already started what was left for later.
     public List<Check> lasting() {
-        return takenOver().filter(t -> t.asked() != null).isEmpty()
-                ? plan.lasting()
-                : ChecksAfterFailover.of(this);
+        List<Check> checks =
+                takenOver().filter(t -> t.asked() != null).isEmpty()
+                        ? plan.lasting()
+                        : ChecksAfterFailover.of(this);
+        return checks.stream()
+                .filter(c -> rules().repeatsRestartNote() || !c.onlyRemindsOfRestart())
+                .toList();
     }
 
     /// Returns true if every request of the plan was sent, and none was refused.
@@ -366,6 +371,23 @@ public final class ReloadRun {
     public boolean cannotSave(CellRef place) {
         Cell cell = cells.at(place);
         return cell.state() instanceof CellState.Failed && new Judge(this).cannotSave(cell);
+    }
+
+    /// Returns true if a mount can't save, and the server's answer has no other error about it.
+    public boolean onlyCannotSave(CellRef place) {
+        if (!cannotSave(place)) {
+            return false;
+        }
+        int step = stepOf(place);
+        boolean answered =
+                !activeChanged() && place.node() == plan.askedNode(plan.steps().get(step));
+        if (answered && answer(step).orElse(null) instanceof Answer.Failed failed) {
+            return facts.failures(step)
+                    .about(plan.mounts().get(place.mount()), failed)
+                    .map(PluginErrorGuide::storageReadOnly)
+                    .orElse(true);
+        }
+        return true;
     }
 
     /// Returns true if a mount had no backend, and nothing shows that it still has none after the request.

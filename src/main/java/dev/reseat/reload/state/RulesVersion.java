@@ -7,7 +7,7 @@ import dev.reseat.vault.traits.ServerTraits;
 /// stored with its verdict, so its report never changes. Every method returns true for [#CURRENT].
 public record RulesVersion(int version) {
     /// Raise this whenever the same events would give another cell or verdict.
-    public static final RulesVersion CURRENT = new RulesVersion(14);
+    public static final RulesVersion CURRENT = new RulesVersion(15);
 
     /// Returns true if a reading counts only together with a probe that answers. Earlier rules trusted more and more readings.
     ///
@@ -70,5 +70,15 @@ public record RulesVersion(int version) {
     /// Returns true if a report's causes name their nodes.
     public boolean namesNodesInCauses() {
         return version >= 14;
+    }
+
+    /// Returns true if a result repeats the plan's note that a mount awaits a restart.
+    boolean repeatsRestartNote() {
+        return version >= 15;
+    }
+
+    /// Returns true if a cell that can't save names the restart of the server as a cure.
+    boolean namesRestartAsCure() {
+        return version >= 15;
     }
 }

@@ -131,8 +131,8 @@ public record ReloadResults(
                 if (asked(run, p)) {
                     failed.add(unanswered(run, p));
                 }
-            } else if (!run.cannotSave(p.place()) && !tainted(p)) {
-                // No reload helps a mount that can't save or is tainted.
+            } else if (!run.onlyCannotSave(p.place()) && !tainted(p)) {
+                // No reload helps a mount that only can't save, or is tainted.
                 failure(run, p, explained.contains(run.stepOf(p.place()))).ifPresent(failed::add);
             }
         }

@@ -105,12 +105,9 @@ public record FailedReloads(
             case MountState.NeedsReload s -> new MountState.NeedsReload(s.why() + " " + sentence);
             case MountState.Differs s ->
                     new MountState.Differs(s.nodes(), s.why() + " " + sentence);
-            case MountState.Down _,
-                    MountState.CannotSave _,
-                    MountState.NoCatalogRow _,
-                    MountState.FileReplaced _,
-                    MountState.Unanswered _ ->
-                    shown;
+            case MountState.CannotSave s -> new MountState.CannotSave(s.why() + " " + sentence);
+            case MountState.NoCatalogRow s -> new MountState.NoCatalogRow(s.why() + " " + sentence);
+            case MountState.Down _, MountState.FileReplaced _, MountState.Unanswered _ -> shown;
         };
     }
 

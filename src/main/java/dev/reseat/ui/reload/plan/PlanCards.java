@@ -290,9 +290,12 @@ public final class PlanCards {
                 .toList();
     }
 
-    /// Returns what other nodes still need, however well the reload goes.
+    /// Returns what nodes still need, however well the reload goes.
     public static Card lasting(String id, List<Check> checks) {
-        return Card.section(id, "").with(warnings(id, checks));
+        List<Check> calm = checks.stream().filter(Check::onlyRemindsOfRestart).toList();
+        return Card.section(id, "")
+                .with(warnings(id, checks.stream().filter(c -> !calm.contains(c)).toList()))
+                .with(lines(calm, c -> TextLine.muted(c.text())));
     }
 
     private static <T> TextLine[] lines(List<T> all, Function<T, TextLine> line) {

@@ -292,4 +292,15 @@ class PlanCardsTest {
         List<Check> stop = List.of(new Check(Check.Level.STOP, code, "Not now."));
         return PlanCards.stops(plan.with(plan.origin(), stop)).orElseThrow().tone();
     }
+
+    @Test
+    void aResultRepeatsTheNoteAboutARestartCalmly() {
+        List<Check> checks =
+                List.of(
+                        new Check(Check.Level.WARNING, Check.Code.AWAITS_RESTART, "first"),
+                        new Check(Check.Level.NOTE, Check.Code.AWAITS_RESTART, "later"));
+        assertEquals(
+                List.of(TextLine.Mark.WARNING, TextLine.Mark.MUTED),
+                PlanCards.lasting("id", checks).lines().stream().map(TextLine::mark).toList());
+    }
 }
