@@ -124,7 +124,8 @@ final class StatusCommand extends Subcommand {
             case DUE -> mountCount("Needs reload", now.due());
             case LAST_RELOAD_FAILED -> mountCount("Last reload failed", now.failed());
             case CANNOT_SAVE -> mountCount("Can’t save", now.unsaved());
-            case NOT_IN_CATALOG -> "The catalog lacks a version that mounts are set to.";
+            case NOT_IN_CATALOG ->
+                    "The catalog lacks a version that mounts or connections are set to.";
             case FILE_REPLACED -> "Another version may have taken the file of one that is in use.";
             case NODE_DOWN -> "A node is sealed or stopped.";
             case UNREAD ->

@@ -26,7 +26,7 @@ record UnseenBuilds(Invocation call, Assessment now) {
                 .quietNote(
                         "%s%s: %s"
                                 .formatted(
-                                        Databases.UNSEEN_BUILD,
+                                        Databases.unseenBuild(now.snapshot().traits()),
                                         some,
                                         call.withTarget(reload).text()));
     }

@@ -3,6 +3,7 @@ package dev.reseat.session;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.Databases;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -27,8 +28,17 @@ public final class DueReloads {
             case UNREAD -> true;
             case DOWN -> now.down() > 0;
             case DUE -> now.mounts().stream().anyMatch(now::onlyRestartHelps);
+            case NOT_IN_CATALOG -> skipsDueConnection(now);
             default -> false;
         };
+    }
+
+    /// An engine isn't reloaded for one connection while another one couldn't open again.
+    private static boolean skipsDueConnection(Assessment now) {
+        return now.snapshot().databases().known().orElse(Databases.NONE).connections().stream()
+                .filter(c -> c.outdated(now.snapshot().catalog()).isPresent())
+                .flatMap(c -> now.mount(c.engine()).stream())
+                .anyMatch(Assessed::cannotStartAgain);
     }
 
     static Stream<Assessed> due(Assessment now) {

@@ -27,7 +27,7 @@ public record Health(Assessment now) {
         /// The history has a recent failure of a mount that isn't down, and nothing has changed since.
         LAST_RELOAD_FAILED,
         CANNOT_SAVE,
-        /// The catalog lacks the version that a mount starts next.
+        /// The catalog lacks the version that a mount or database connection starts next.
         NOT_IN_CATALOG,
         /// The file of the version that a mount or database connection starts next may hold another build.
         FILE_REPLACED,

@@ -301,6 +301,14 @@ public final class SampleCluster {
         return new Mount(MountPath.secret(key), plugin, accessor, "", "", BUILTIN, "supported");
     }
 
+    /// The connection `oracle-main` is set to a version that the catalog lacks.
+    public static ClusterSnapshot withUnregisteredConnection() {
+        DatabaseConnection main =
+                new DatabaseConnection(
+                        new MountPath("db-ledger/"), "oracle-main", "oracle-db", "v0.10.0", null);
+        return full().withDatabases(known(new Databases(List.of(main), List.of(), false)));
+    }
+
     private static Databases databases() {
         MountPath ledger = MountPath.secret("db-ledger");
         return new Databases(

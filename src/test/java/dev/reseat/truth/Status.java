@@ -1,7 +1,6 @@
 package dev.reseat.truth;
 
 import dev.reseat.cli.CommandUser.Result;
-import dev.reseat.vault.snapshot.Databases;
 import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -22,7 +21,7 @@ record Status(Result result) {
                                         .filter(m -> m.path("state").asString().equals("DOWN")))
                         .anyMatch(m -> m.path("path").asString().equals(path))
                 || result.texts("/notes").stream()
-                        .filter(note -> !note.startsWith(Databases.UNSEEN_BUILD))
+                        .filter(note -> !note.startsWith("Reseat can’t see which binary"))
                         .anyMatch(note -> note.contains(path));
     }
 

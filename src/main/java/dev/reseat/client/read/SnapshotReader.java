@@ -91,7 +91,8 @@ public record SnapshotReader(
             });
             wave.run(() -> add(out, tables.auths(clock), ClusterSnapshot::withAuths));
             wave.run(() -> {
-                Part<Catalog> catalog = part(() -> readCatalog(assumed, caches));
+                Part<Catalog> catalog =
+                        part(() -> readCatalog(assumed, caches, out.current().begunAt()));
                 if (!tokenLast && catalog.known().flatMap(Catalog::pinsUnread).isPresent()) {
                     withoutPins.set(catalog);
                 } else {
@@ -337,7 +338,8 @@ public record SnapshotReader(
         out.publish(s -> with.apply(s, part).withTraits(traits()));
     }
 
-    private Catalog readCatalog(ServerTraits assumed, Caches caches) throws RequestFailedException {
+    private Catalog readCatalog(ServerTraits assumed, Caches caches, Instant begun)
+            throws RequestFailedException {
         CatalogReader reader = new CatalogReader(connection.client(), connection.at(), namespace());
         Catalog catalog = reader.read(assumed.pins());
         for (Plugin p : catalog.plugins()) {
@@ -346,7 +348,7 @@ public record SnapshotReader(
             }
         }
         caches.keepOnly(catalog);
-        return caches.complete(catalog);
+        return caches.complete(caches.follow(catalog, begun));
     }
 
     private Part<List<Mount>> shown(Part<List<Mount>> mounts) {

@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Says what the user does outside Reseat, as far as a reading of the cluster tells that.
@@ -72,7 +73,33 @@ record ManualSteps(Situation s) {
                                 Kind.REMOVE_OBSTACLE,
                                 "The catalog lacks %s. Register it again, or move %s to another version."
                                         .formatted(version, Plurals.some(mounts)))));
+        all.addAll(unregisteredConnections(s.mounts().stream().map(a -> a.mount().path())));
         return all;
+    }
+
+    /// Names what helps the connections of some engines, if their version has left the catalog.
+    List<ManualStep> unregisteredConnections(Stream<MountPath> among) {
+        ClusterSnapshot snapshot = s.now().snapshot();
+        Set<MountPath> engines = among.collect(Collectors.toSet());
+        Map<String, List<String>> byVersion = new LinkedHashMap<>();
+        Databases databases = snapshot.databases().known().orElse(Databases.NONE);
+        databases
+                .unregistered(snapshot.catalog())
+                .forEach((c, gone) -> {
+                    if (engines.contains(c.engine())) {
+                        byVersion
+                                .computeIfAbsent(gone.missing(), _ -> new ArrayList<>())
+                                .add(c.label());
+                    }
+                });
+        String text =
+                "Register %s, or move %s to another version. Delete a connection only if nobody needs it.";
+        return byVersion.entrySet().stream()
+                .map(e ->
+                        new ManualStep(
+                                Kind.REMOVE_OBSTACLE,
+                                text.formatted(e.getKey(), Plurals.some(e.getValue()))))
+                .toList();
     }
 
     /// Names what ends the doubt about the files of some mounts, and of their connections.

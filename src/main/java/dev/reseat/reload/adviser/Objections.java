@@ -3,6 +3,7 @@ package dev.reseat.reload.adviser;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.LeftOut;
 import dev.reseat.reload.PlannedConnection;
+import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget.Connections.Config;
@@ -167,7 +168,13 @@ final class Objections {
             }
         }
         if (plan.sendable() && stops.isEmpty()) {
-            return Optional.empty();
+            // A reload of its engine would close such a connection for good.
+            List<ManualStep> register =
+                    manualSteps.unregisteredConnections(
+                            plan.mounts().stream().map(PlannedMount::path));
+            return register.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new Objection.PlanStops(Objection.Holds.THE_MOVE, register));
         }
         if (step.kind() == Kind.FINISH_REPAIR) {
             // Nothing is known to be wrong, so other steps don't wait for it.

@@ -96,6 +96,8 @@ final class SnapshotComparison {
         boolean comparable =
                 !unanswered
                         && bothOrNone(ClusterSnapshot::everywhere)
+                        && (!is.plugin().equals(Databases.ENGINE)
+                                || bothOrNone(ClusterSnapshot::databases))
                         && before.snapshot().catalog().known().isPresent()
                         && now.snapshot().catalog().known().isPresent()
                         && !(earlier instanceof MountState.Unknown)

@@ -72,7 +72,7 @@ record ConnectionFacts(
     private static Optional<String> unseen(Assessment now, Predicate<DatabaseConnection> shown) {
         return Databases.withUnseenBuild(now, shown).isEmpty()
                 ? Optional.empty()
-                : Optional.of(Databases.UNSEEN_BUILD + ".");
+                : Optional.of(Databases.unseenBuild(now.snapshot().traits()) + ".");
     }
 
     private static Optional<Instant> since(Part<Databases> part, Stream<MountPath> engines) {

@@ -1,5 +1,6 @@
 package dev.reseat.vault.plugins;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// The plugin catalog of a cluster, from `sys/plugins/catalog`, and its pins from `sys/plugins/pins` if the server has
 /// them.
@@ -29,6 +31,7 @@ public final class Catalog {
     private final Map<Plugin, EntrySource> sources = new HashMap<>();
     private final Map<Plugin, LaunchSettings> launches = new HashMap<>();
     private final Set<Plugin> newArguments = new HashSet<>();
+    private Instant connectionsValidFrom = Instant.MIN;
 
     /// A pinned version overrides the version that a mount is configured with (Vault from 1.16).
     ///
@@ -105,7 +108,34 @@ public final class Catalog {
         more.sources.putAll(sources);
         more.launches.putAll(launches);
         more.newArguments.addAll(newArguments);
+        more.connectionsValidFrom = connectionsValidFrom;
         return more;
+    }
+
+    /// Returns a copy that knows when a database plugin has last lost a version, or changed its pin.
+    ///
+    /// @param earlier the result for the reading before; null for the first
+    /// @param begun when this reading of the cluster has begun
+    public Catalog following(@Nullable Catalog earlier, Instant begun) {
+        Catalog dated = copy(pins);
+        dated.connectionsValidFrom =
+                earlier != null && keepsDatabasePluginsOf(earlier)
+                        ? earlier.connectionsValidFrom
+                        : begun;
+        return dated;
+    }
+
+    private boolean keepsDatabasePluginsOf(Catalog earlier) {
+        return earlier.plugins.stream()
+                .filter(p -> p.type() == PluginType.DATABASE)
+                .allMatch(p ->
+                        row(p.type(), p.name(), p.build().version()).isPresent()
+                                && pin(p.type(), p.name()).equals(earlier.pin(p.type(), p.name())));
+    }
+
+    /// A database connection that was read before this time may have moved, before its version left the catalog.
+    public Instant connectionsValidFrom() {
+        return connectionsValidFrom;
     }
 
     /// Returns a copy that knows more about some programs.

@@ -266,21 +266,21 @@ public final class Assessment {
         List<Mount> mounts = snapshot.mounts();
         List<Assessed> assessed = new ArrayList<>(mounts.size());
         NodeStates nodes = new NodeStates(snapshot);
-        Map<MountPath, String> engines = outdatedEngines(snapshot);
+        Map<MountPath, MountState> engines = engineStates(snapshot);
         for (Mount m : mounts) {
             Assessed a = Assessed.of(m, snapshot.catalog(), nodes, snapshot.namespace(), false);
-            String why = engines.get(m.path());
+            MountState byConnection = engines.get(m.path());
             assessed.add(
-                    why != null && a.state() instanceof MountState.InOrder
-                            ? a.with(new MountState.NeedsReload(why))
+                    byConnection != null && a.state() instanceof MountState.InOrder
+                            ? a.with(byConnection)
                             : a);
         }
         return new Assessment(
                 snapshot, assessed, Optional.empty(), nodes.down(), nodes.unanswered());
     }
 
-    private static Map<MountPath, String> outdatedEngines(ClusterSnapshot snapshot) {
-        return snapshot.databases().known().orElse(Databases.NONE).outdated(snapshot.catalog());
+    private static Map<MountPath, MountState> engineStates(ClusterSnapshot snapshot) {
+        return snapshot.databases().known().orElse(Databases.NONE).engineStates(snapshot.catalog());
     }
 
     /// The same with the mounts of all namespaces, in the order of their tree. The catalog is one for all. Linear in the number
@@ -485,7 +485,7 @@ public final class Assessment {
                 .filter(e -> e.snapshot.auths().equals(snapshot.auths()))
                 .filter(e -> e.snapshot.external().equals(snapshot.external()))
                 .filter(e -> NodeStates.spared(e.snapshot) == NodeStates.spared(snapshot))
-                .filter(e -> outdatedEngines(e.snapshot).equals(outdatedEngines(snapshot)))
+                .filter(e -> engineStates(e.snapshot).equals(engineStates(snapshot)))
                 .filter(e -> roles(e.snapshot).equals(roles(snapshot)))
                 .map(e -> new Assessment(snapshot, e.mounts, e.all, e.downUnlisted, e.unanswered))
                 .orElseGet(() -> of(snapshot));

@@ -4,8 +4,10 @@ import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.traits.ServerTraits;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,10 +31,6 @@ public record Databases(
     public static final String ENGINE = "database";
 
     public static final Databases NONE = new Databases(List.of(), List.of(), false);
-
-    /// Says why connections with external plugins may need a reload that isn't due. A period or a command follows.
-    public static final String UNSEEN_BUILD =
-            "Reseat can’t see which binary a database connection runs, nor its version if it was opened without one. After you register a rebuild or change a pin, reload its engine";
 
     public record Closed(MountPath engine, VaultFailure why) {}
 
@@ -60,7 +58,13 @@ public record Databases(
         return connections.stream().filter(c -> c.plugin().equals(plugin)).toList();
     }
 
-    /// Lists the engines for which [#UNSEEN_BUILD] holds because of some connections. Leaves out those that a reload could take down.
+    /// Says why connections with external plugins may need a reload that isn't due. A period or a command follows.
+    public static String unseenBuild(ServerTraits server) {
+        return "Reseat can’t see which binary a database connection runs, nor its version if it was opened without one. After you register a rebuild%s, reload its engine"
+                .formatted(server.pins() ? " or change a pin" : "");
+    }
+
+    /// Lists the engines for which [#unseenBuild] holds because of some connections. Leaves out those that a reload could take down.
     public static List<MountPath> withUnseenBuild(
             Assessment now, Predicate<DatabaseConnection> which) {
         Part<Catalog> catalog = now.snapshot().catalog();
@@ -83,11 +87,35 @@ public record Databases(
                 .toList();
     }
 
-    /// Returns the engines that need a reload because of a connection, each with the reason.
-    public Map<MountPath, String> outdated(Part<Catalog> catalog) {
-        Map<MountPath, String> engines = new HashMap<>();
-        connections.forEach(
-                c -> c.outdated(catalog).ifPresent(why -> engines.putIfAbsent(c.engine(), why)));
+    /// Finds the connections whose version isn't in the catalog. Leaves out those that were read before it lost a version.
+    public Map<DatabaseConnection, NextStart.NoRow> unregistered(Part<Catalog> catalog) {
+        Instant validFrom = catalog.known().map(Catalog::connectionsValidFrom).orElse(Instant.MIN);
+        Map<DatabaseConnection, NextStart.NoRow> found = new LinkedHashMap<>();
+        for (DatabaseConnection c : connections) {
+            if (c.next(catalog) instanceof NextStart.NoRow gone
+                    && !readAt.getOrDefault(c.engine(), validFrom).isBefore(validFrom)) {
+                found.put(c, gone);
+            }
+        }
+        return found;
+    }
+
+    /// Returns the states that engines have because of a connection. A missing version comes first, because a reload would close
+    /// its connection for good.
+    Map<MountPath, MountState> engineStates(Part<Catalog> catalog) {
+        Map<MountPath, MountState> engines = new HashMap<>();
+        unregistered(catalog)
+                .forEach((c, gone) ->
+                        engines.putIfAbsent(
+                                c.engine(),
+                                new MountState.NoCatalogRow(
+                                        "%s isn’t in the catalog, so the connection %s can’t open again. If it is open, it works until the next reload, unseal or failover."
+                                                .formatted(gone.missing(), c.name()))));
+        for (DatabaseConnection c : connections) {
+            c.outdated(catalog)
+                    .ifPresent(why ->
+                            engines.putIfAbsent(c.engine(), new MountState.NeedsReload(why)));
+        }
         return engines;
     }
 }

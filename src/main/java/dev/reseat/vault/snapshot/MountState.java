@@ -26,7 +26,7 @@ public sealed interface MountState {
         }
     }
 
-    /// Its next start will fail.
+    /// Its next start will fail, or that of one of its database connections.
     record NoCatalogRow(String why) implements MountState {}
 
     /// It works, but its file may hold another build, so that its next start would fail. See [SharedFiles].

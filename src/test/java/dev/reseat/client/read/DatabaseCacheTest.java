@@ -1,6 +1,8 @@
 package dev.reseat.client.read;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.client.PlayedCluster;
 import dev.reseat.fakes.HandClock;
@@ -89,6 +91,45 @@ class DatabaseCacheTest {
 
         onTimer();
         assertEquals(2, askedAbout());
+    }
+
+    /// Lets the timer find a catalog with these versions, and returns true if it takes `main` for unregistered.
+    private boolean timerMissesVersion(String... versions) {
+        String row = "{\"type\":\"database\",\"name\":\"oracle-db\",\"version\":\"%s\"}";
+        played.answer(
+                "sys/plugins/catalog",
+                "{\"data\":{\"detailed\":%s}}"
+                        .formatted(Stream.of(versions).map(row::formatted).toList()));
+        clock.pass(Duration.ofSeconds(30));
+        AtomicReference<ClusterSnapshot> last = new AtomicReference<>();
+        cluster.readOnTimer(last::set);
+        return last
+                .get()
+                .databases()
+                .known()
+                .orElseThrow()
+                .unregistered(last.get().catalog())
+                .keySet()
+                .stream()
+                .anyMatch(c -> c.name().equals("main"));
+    }
+
+    @Test
+    void aConnectionMayHaveMovedBeforeItsVersionLeftTheCatalog() {
+        assertFalse(timerMissesVersion("v0.11.0", "v0.12.0"));
+        assertFalse(timerMissesVersion("v0.12.0"));
+        assertFalse(timerMissesVersion("v0.12.0"));
+
+        cluster.clearCaches();
+        assertTrue(timerMissesVersion("v0.12.0"));
+    }
+
+    @Test
+    void aMissingVersionStaysKnownUntilItIsRegistered() {
+        assertTrue(timerMissesVersion("v0.12.0"));
+        assertTrue(timerMissesVersion("v0.12.0"));
+        assertTrue(timerMissesVersion("v0.12.0", "v0.13.0"));
+        assertFalse(timerMissesVersion("v0.11.0", "v0.12.0", "v0.13.0"));
     }
 
     /// Number of connections requested since the last call.

@@ -107,6 +107,14 @@ class ChangesModelTest {
         assertEquals(List.of(), lines());
     }
 
+    /// The stored picture of the last visit has no connections.
+    @Test
+    void theStateOfAnEngineIsNoNewsIfItsConnectionsWereUnknown() {
+        ClusterSnapshot now = SampleCluster.withUnregisteredConnection();
+        Assessment before = Assessment.of(now.withDatabases(new Part.Awaited<>()));
+        assertEquals(List.of(), SnapshotComparison.of(before, Assessment.of(now)));
+    }
+
     @Test
     void readingTheSameAgainIsNoNews() {
         show(

@@ -347,12 +347,23 @@ class DetailsCardsTest extends DetailsSetup {
     }
 
     @Test
+    void anEngineNamesTheConnectionThatCannotOpenAgain() {
+        assertEquals(
+                """
+                Why can’t a connection open again?
+                oracle-db v0.10.0 isn’t in the catalog, so the connection oracle-main can’t open again. If it is open, it works until the next reload, unseal or failover.
+                Register oracle-db v0.10.0, or move db-ledger/ › oracle-main to another version. Delete a connection only if nobody needs it.\
+                """,
+                first(SampleCluster.withUnregisteredConnection(), mount("db-ledger/")));
+    }
+
+    @Test
     void connectionsStandWithTheirEngineAndTheirPlugin() {
         assertEquals(
                 """
                 DATABASE CONNECTIONS
                 Reloading this mount closes all its connections. Each one reopens when it is next used.
-                Reseat can’t see which binary a database connection runs, nor its version if it was opened without one. After you register a rebuild or change a pin, reload its engine.
+                Reseat can’t see which binary a database connection runs, nor its version if it was opened without one. After you register a rebuild, reload its engine.
                 archive: postgresql-database-plugin, set to no version
                 oracle-main: oracle-db, set to v0.11.0\
                 """,
@@ -360,7 +371,7 @@ class DetailsCardsTest extends DetailsSetup {
         DetailsTarget oracle = new DetailsTarget.OfPlugin(PluginType.DATABASE, "oracle-db");
         assertEquals(
                 "DATABASE CONNECTIONS\n"
-                        + Databases.UNSEEN_BUILD
+                        + Databases.unseenBuild(SampleCluster.full().traits())
                         + ".\ndb-ledger/ › oracle-main: oracle-db, set to v0.11.0",
                 card(cards(SampleCluster.full(), oracle), "details-connections"));
     }
