@@ -277,7 +277,10 @@ final class MarkdownReport {
         }
         reasons.forEach((why, count) -> out.item(words(Plurals.of(count, "mount") + " on " + why)));
         List<Check> others =
-                Stream.concat(plan.unseenNodeChecks().stream(), run.lasting().stream()).toList();
+                Stream.concat(plan.unseenNodeChecks().stream(), run.lasting().stream())
+                        // The verdict has that line.
+                        .filter(check -> !check.onlyRemindsOfRestart())
+                        .toList();
         others.forEach(check -> out.item(words(check.text())));
         boolean confirmed =
                 run.verdict().filter(v -> v.detail() == Verdict.Detail.UNCONFIRMED).isEmpty();

@@ -287,13 +287,9 @@ public final class ReloadRun {
 
     /// The checks of the plan that still hold. A new active node has already started what was left for later.
     public List<Check> lasting() {
-        List<Check> checks =
-                takenOver().filter(t -> t.asked() != null).isEmpty()
-                        ? plan.lasting()
-                        : ChecksAfterFailover.of(this);
-        return checks.stream()
-                .filter(c -> rules().repeatsRestartNote() || !c.onlyRemindsOfRestart())
-                .toList();
+        return takenOver().filter(t -> t.asked() != null).isEmpty()
+                ? plan.lasting()
+                : ChecksAfterFailover.of(this);
     }
 
     /// Returns true if every request of the plan was sent, and none was refused.

@@ -72,11 +72,6 @@ public record RulesVersion(int version) {
         return version >= 14;
     }
 
-    /// Returns true if a result repeats the plan's note that a mount awaits a restart.
-    boolean repeatsRestartNote() {
-        return version >= 15;
-    }
-
     /// Returns true if a cell that can't save names the restart of the server as a cure.
     boolean namesRestartAsCure() {
         return version >= 15;
