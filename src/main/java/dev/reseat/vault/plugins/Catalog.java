@@ -31,7 +31,11 @@ public final class Catalog {
     private final Map<Plugin, EntrySource> sources = new HashMap<>();
     private final Map<Plugin, LaunchSettings> launches = new HashMap<>();
     private final Set<Plugin> newArguments = new HashSet<>();
-    private Instant connectionsValidFrom = Instant.MIN;
+
+    /// When each database plugin has last lost a version or its pin, by its name.
+    private final Map<String, Instant> losses = new HashMap<>();
+
+    private Instant firstRead = Instant.MIN;
 
     /// A pinned version overrides the version that a mount is configured with (Vault from 1.16).
     ///
@@ -108,34 +112,38 @@ public final class Catalog {
         more.sources.putAll(sources);
         more.launches.putAll(launches);
         more.newArguments.addAll(newArguments);
-        more.connectionsValidFrom = connectionsValidFrom;
+        more.losses.putAll(losses);
+        more.firstRead = firstRead;
         return more;
     }
 
-    /// Returns a copy that knows when a database plugin has last lost a version, or changed its pin.
+    /// Returns a copy that knows when each database plugin has last lost a version or its pin.
     ///
     /// @param earlier the result for the reading before; null for the first
     /// @param begun when this reading of the cluster has begun
     public Catalog following(@Nullable Catalog earlier, Instant begun) {
         Catalog dated = copy(pins);
-        dated.connectionsValidFrom =
-                earlier != null && keepsDatabasePluginsOf(earlier)
-                        ? earlier.connectionsValidFrom
-                        : begun;
+        if (earlier == null) {
+            dated.firstRead = begun;
+            return dated;
+        }
+        dated.firstRead = earlier.firstRead;
+        dated.losses.putAll(earlier.losses);
+        earlier.plugins.stream()
+                .filter(p -> p.type() == PluginType.DATABASE && hasLost(p, earlier))
+                .forEach(p -> dated.losses.put(p.name(), begun));
         return dated;
     }
 
-    private boolean keepsDatabasePluginsOf(Catalog earlier) {
-        return earlier.plugins.stream()
-                .filter(p -> p.type() == PluginType.DATABASE)
-                .allMatch(p ->
-                        row(p.type(), p.name(), p.build().version()).isPresent()
-                                && pin(p.type(), p.name()).equals(earlier.pin(p.type(), p.name())));
+    private boolean hasLost(Plugin p, Catalog earlier) {
+        return row(p.type(), p.name(), p.build().version()).isEmpty()
+                || (earlier.pin(p.type(), p.name()).isPresent()
+                        && pin(p.type(), p.name()).isEmpty());
     }
 
-    /// A database connection that was read before this time may have moved, before its version left the catalog.
-    public Instant connectionsValidFrom() {
-        return connectionsValidFrom;
+    /// Returns true if a database plugin may have lost a version or its pin since a time. Its connections may have moved first.
+    public boolean mayHaveLostSince(String plugin, Instant time) {
+        return losses.getOrDefault(plugin, firstRead).isAfter(time);
     }
 
     /// Returns a copy that knows more about some programs.

@@ -87,13 +87,13 @@ public record Databases(
                 .toList();
     }
 
-    /// Finds the connections whose version isn't in the catalog. Leaves out those that were read before it lost a version.
+    /// Finds the connections whose version isn't in the catalog. Leaves out those that were read before their plugin lost a version.
     public Map<DatabaseConnection, NextStart.NoRow> unregistered(Part<Catalog> catalog) {
-        Instant validFrom = catalog.known().map(Catalog::connectionsValidFrom).orElse(Instant.MIN);
         Map<DatabaseConnection, NextStart.NoRow> found = new LinkedHashMap<>();
         for (DatabaseConnection c : connections) {
+            Instant read = readAt.getOrDefault(c.engine(), Instant.MAX);
             if (c.next(catalog) instanceof NextStart.NoRow gone
-                    && !readAt.getOrDefault(c.engine(), validFrom).isBefore(validFrom)) {
+                    && !catalog.known().orElseThrow().mayHaveLostSince(c.plugin(), read)) {
                 found.put(c, gone);
             }
         }
