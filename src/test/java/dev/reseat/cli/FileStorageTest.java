@@ -117,7 +117,7 @@ class FileStorageTest {
 
         Result status = run("status --check").ends(3);
         assertTrue(status.text("/mounts/1/why").contains("no schema"));
-        assertEquals(List.of("LAST_RELOAD_FAILED", "CANNOT_SAVE"), status.texts("/concerns"));
+        assertEquals("CANNOT_SAVE", status.text("/mounts/1/state"));
         assertEquals("crm/", status.text("/failedReloads/0/path"));
         assertEquals("", status.text("/failedReloads/1/path"));
 

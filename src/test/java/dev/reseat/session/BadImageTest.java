@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
+import dev.reseat.fakes.LivingCluster;
 import dev.reseat.fakes.LivingCluster.Program;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
@@ -254,5 +255,25 @@ class BadImageTest {
         site.send(site.plan(ReloadScope.LOCAL, OLD.version()));
 
         assertEquals(Kind.MOVE, site.recommended().kind());
+    }
+
+    @Test
+    void aStepDownDoesNotShowThatTheCauseOfAFailedInitializationIsGone() throws Exception {
+        AdvisedCluster site = new AdvisedCluster(Example.VAULT_1_20, 1);
+        site.cluster.handOver();
+        rollOut(site, NEW);
+        site.cluster.with(LivingCluster.Program.FAILS_TO_INITIALIZE, ALL);
+        takeRecommended(site);
+        assertEquals(Kind.STEP_DOWN, site.recommended().kind());
+        ReloadRun stepDown = takeRecommended(site);
+
+        assertTrue(site.concerns().contains(Health.Concern.LAST_RELOAD_FAILED));
+        Offer retry =
+                CheckedRun.of(site.session(), stepDown, false)
+                        .next(site.session())
+                        .recommended()
+                        .orElseThrow();
+        assertEquals(Kind.RETRY, retry.kind());
+        assertEquals(ManualStep.Kind.REMOVE_CAUSE, retry.before().getFirst().kind());
     }
 }

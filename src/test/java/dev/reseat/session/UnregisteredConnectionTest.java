@@ -1,14 +1,17 @@
 package dev.reseat.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.ConnectionResult;
+import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.vault.answer.Part;
@@ -18,14 +21,18 @@ import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
+import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.MountState;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The connection `main` is set to a version that has left the catalog.
 class UnregisteredConnectionTest {
@@ -87,31 +94,80 @@ class UnregisteredConnectionTest {
         assertEquals(List.of(), DueReloads.remaining(new Health(rig.session().read())));
     }
 
+    /// Records a reload of their engines, after which these connections don't start.
+    private void reloadTakesDown(DatabaseConnection... all) throws JournalException {
+        rig.databases(CATALOG, all);
+        String[] engines = Stream.of(all).map(c -> c.engine().value()).toArray(String[]::new);
+        rig.record(
+                rig.plan(rig.choice(Pace.TOGETHER, engines)),
+                run -> {
+                    run.sent(0).done(0);
+                    for (int m = 0; m < all.length; m++) {
+                        DatabaseConnection c = all[m];
+                        run.seen(m, 0, Example.builtin()).then(number -> down(c, number));
+                    }
+                    run.closed();
+                });
+    }
+
+    private ReloadEvent down(DatabaseConnection c, long number) {
+        ConnectionResult result =
+                new ConnectionResult(
+                        new ReloadTarget.Connections.Config(c.engine(), c.name()),
+                        c.plugin(),
+                        c.version(),
+                        ConnectionResult.State.CANNOT_START,
+                        "no plugin");
+        return new ReloadEvent.ConnectionsChecked(
+                number, rig.clock.now(), c.engine(), "bao-0", List.of(result), "");
+    }
+
+    @Test
+    void anotherEngineKeepsItsRetry() throws JournalException {
+        MountPath other = new MountPath("other/");
+        rig.put(Example.mount(other.value(), Databases.ENGINE, Example.builtin()));
+        reloadTakesDown(
+                MAIN, new DatabaseConnection(other, "app", "pg", Plans.NEW.version(), null));
+
+        assertEquals(
+                List.of(other), ((NextStep) advice().recommended().orElseThrow().step()).mounts());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void theVersionComesBeforeARestartOrStepDown(int nodes) {
+        rig.nodes(Example.threeNodes().subList(0, nodes));
+        rig.runs("billing/", Plans.NEW);
+        rig.rows(ExternalMounts.Row::withCannotSave);
+        rig.databases(new Catalog(Plans.ROWS, List.of()), MAIN);
+
+        List<ManualStep> first = advice().first();
+        assertTrue(
+                first.stream()
+                        .takeWhile(m -> !m.text().startsWith("No other node"))
+                        .anyMatch(m -> m.text().startsWith("Register pg")),
+                first::toString);
+    }
+
+    @Test
+    void onlyALossOfItsOwnPluginOutdatesAConfiguration() {
+        Instant read = Instant.EPOCH;
+        Instant later = read.plusSeconds(30);
+        Plugin unused = new Plugin(PluginType.DATABASE, "mysql", Plans.OLD, false, "");
+        Catalog.Pin pin = new Catalog.Pin(PluginType.DATABASE, "pg", Plans.NEW.version());
+        Catalog withUnused = new Catalog(List.of(NEWER, unused), List.of()).following(null, read);
+        Catalog pinned = new Catalog(List.of(NEWER), List.of(pin)).following(null, read);
+
+        assertFalse(CATALOG.following(withUnused, later).mayHaveLostSince("pg", read));
+        assertTrue(CATALOG.following(pinned, later).mayHaveLostSince("pg", read));
+        assertTrue(
+                CATALOG.following(null, later).mayHaveLostSince("pg", read),
+                "the catalog was unread then");
+    }
+
     @Test
     void afterAForcedReloadTheRetryWaitsForTheVersion() throws JournalException {
-        rig.databases(CATALOG, MAIN);
-        ConnectionResult down =
-                new ConnectionResult(
-                        new ReloadTarget.Connections.Config(ENGINE, "main"),
-                        "pg",
-                        GONE,
-                        ConnectionResult.State.CANNOT_START,
-                        "plugin not found in the catalog");
-        rig.record(
-                rig.plan("db/"),
-                r ->
-                        r.sent(0)
-                                .done(0)
-                                .seen(0, 0, Example.builtin())
-                                .then(i ->
-                                        new ReloadEvent.ConnectionsChecked(
-                                                i,
-                                                rig.clock.now(),
-                                                ENGINE,
-                                                "bao-0",
-                                                List.of(down),
-                                                ""))
-                                .closed());
+        reloadTakesDown(MAIN);
         assertEquals(List.of(), advice().offers());
         MountState state = rig.session().read().mount(ENGINE).orElseThrow().state();
         assertTrue(

@@ -16,9 +16,11 @@ import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
+import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.SharedFiles;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -95,9 +97,20 @@ public final class ConnectionRules {
                         .distinct()
                         .toList();
         List<PlannedNode> nodes = plan.choice().nodes().isEmpty() ? List.of() : plan.nodes();
-        return engines.isEmpty()
-                ? List.of()
-                : List.of(new NextStep(Kind.RETRY, engines, plan.choice().scope(), nodes, null));
+        // An engine that has to wait for a version must not hold up the others.
+        Map<Boolean, List<MountPath>> byWaiting =
+                engines.stream().collect(Collectors.partitioningBy(e -> lacksVersion(e, s.now())));
+        return byWaiting.values().stream()
+                .filter(some -> !some.isEmpty())
+                .<FollowUp>map(
+                        some -> new NextStep(Kind.RETRY, some, plan.choice().scope(), nodes, null))
+                .toList();
+    }
+
+    private static boolean lacksVersion(MountPath engine, Assessment now) {
+        return now.mount(engine)
+                .filter(a -> a.state() instanceof MountState.NoCatalogRow)
+                .isPresent();
     }
 
     /// Returns true if somebody has gone back by hand since the run. Its retry would then set the failed version again.

@@ -13,6 +13,7 @@ import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
@@ -75,6 +76,11 @@ record ManualSteps(Situation s) {
                                         .formatted(version, Plurals.some(mounts)))));
         all.addAll(unregisteredConnections(s.mounts().stream().map(a -> a.mount().path())));
         return all;
+    }
+
+    /// A step-down or a restart closes the connections of all engines.
+    List<ManualStep> allUnregisteredConnections() {
+        return unregisteredConnections(s.now().snapshot().mounts().stream().map(Mount::path));
     }
 
     /// Names what helps the connections of some engines, if their version has left the catalog.

@@ -202,7 +202,10 @@ final class Objections {
         }
         if (step instanceof NextStep stuck
                 && stops.stream().anyMatch(c -> c.code() == Check.Code.NO_SUCCESSOR)) {
-            return manualSteps.restart(stuck.mounts());
+            return Stream.concat(
+                            manualSteps.allUnregisteredConnections().stream(),
+                            manualSteps.restart(stuck.mounts()).stream())
+                    .toList();
         }
         List<ManualStep> cure = new ArrayList<>();
         if (plan.says(Check.Code.NEIGHBOR_CANNOT_START)) {

@@ -48,6 +48,9 @@ record Preparations(Situation s, StepPlanner planner) {
                                             ManualStep.Kind.REMOVE_CAUSE, c.text(), c.command())));
         }
         all.addAll(comparisons(step, plan));
+        if (step.kind() == Kind.STEP_DOWN) {
+            all.addAll(new ManualSteps(s).allUnregisteredConnections());
+        }
         plan.checks().stream()
                 .filter(c ->
                         c.code() == Check.Code.DOWN_ON_STANDBYS
@@ -189,6 +192,12 @@ record Preparations(Situation s, StepPlanner planner) {
         }
         // A successful repair shows that the cause is gone, unless a mount is down elsewhere.
         boolean mended = !s.troubled() && s.damage().none() && noneDown(reload.mounts());
+        if (mended && s.run().plan().stepsDown()) {
+            // The new active node tells nobody if the initialization has failed again.
+            List<Assessed> failed =
+                    reload.mounts().stream().flatMap(m -> s.now().mount(m).stream()).toList();
+            return Needed.of(new ManualSteps(s).cause(failed).stream().toList());
+        }
         if (mended || (s.onlyUnanswered() && s.damage().none())) {
             return Needed.NOTHING;
         }
