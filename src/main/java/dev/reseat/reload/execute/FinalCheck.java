@@ -84,7 +84,7 @@ record FinalCheck(
 
     private Look look() {
         ReloadPlan plan = recorder.run().plan();
-        if (plan.clusterWide() && !plan.lasting().isEmpty()) {
+        if (plan.clusterWide() && !plan.lasting().stream().allMatch(Check::onlyRemindsOfRestart)) {
             // A new active node lists its standbys only a moment later.
             clock.pause(WaitTimes.FOR_STANDBYS);
         }
