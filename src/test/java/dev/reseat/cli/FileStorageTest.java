@@ -118,6 +118,7 @@ class FileStorageTest {
         Result status = run("status --check").ends(3);
         assertTrue(status.text("/mounts/1/why").contains("no schema"));
         assertEquals("CANNOT_SAVE", status.text("/mounts/1/state"));
+        assertTrue(status.texts("/concerns").contains("LAST_RELOAD_FAILED"));
         assertEquals("crm/", status.text("/failedReloads/0/path"));
         assertEquals("", status.text("/failedReloads/1/path"));
 

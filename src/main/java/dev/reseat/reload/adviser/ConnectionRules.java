@@ -16,7 +16,6 @@ import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
-import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.SharedFiles;
 import java.util.List;
@@ -109,7 +108,7 @@ public final class ConnectionRules {
 
     private static boolean lacksVersion(MountPath engine, Assessment now) {
         return now.mount(engine)
-                .filter(a -> a.state() instanceof MountState.NoCatalogRow)
+                .filter(Assessment.Assessed::onlyConnectionLacksVersion)
                 .isPresent();
     }
 

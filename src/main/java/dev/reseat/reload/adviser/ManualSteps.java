@@ -98,13 +98,12 @@ record ManualSteps(Situation s) {
                                 .add(c.label());
                     }
                 });
-        String text =
-                "Register %s, or move %s to another version. Delete a connection only if nobody needs it.";
         return byVersion.entrySet().stream()
                 .map(e ->
                         new ManualStep(
                                 Kind.REMOVE_OBSTACLE,
-                                text.formatted(e.getKey(), Plurals.some(e.getValue()))))
+                                "Register %s, or move %s to another version. Delete a connection only if nobody needs it."
+                                        .formatted(e.getKey(), Plurals.some(e.getValue()))))
                 .toList();
     }
 

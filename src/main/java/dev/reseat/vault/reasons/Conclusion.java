@@ -31,7 +31,8 @@ record Conclusion(Evidence e) {
             case MountState.Differs d -> d.why();
             case MountState.FileReplaced f -> f.why();
             case MountState.Doubted d -> d.why();
-            case MountState.NoCatalogRow s when e.onlyConnectionLacksVersion() -> s.why();
+            case MountState.NoCatalogRow s when e.assessed().onlyConnectionLacksVersion() ->
+                    s.why();
             case MountState.NoCatalogRow _ -> "The next reload, unseal or failover takes it down.";
             case MountState.Unknown _ when e.mount().unnamed() ->
                     "It is an external plugin, so keep the unversioned entries of the catalog.";

@@ -9,7 +9,6 @@ import dev.reseat.vault.plugins.Versions;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
-import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeReport;
@@ -122,11 +121,5 @@ record Evidence(ClusterSnapshot snapshot, Assessed assessed, NodeReports words) 
                                 .isPresent())
                 .map(NodeReport::node)
                 .toList();
-    }
-
-    /// Returns true for a database engine that can start, although one of its connections can't.
-    boolean onlyConnectionLacksVersion() {
-        return assessed.state() instanceof MountState.NoCatalogRow
-                && !(assessed.next() instanceof NextStart.NoRow);
     }
 }

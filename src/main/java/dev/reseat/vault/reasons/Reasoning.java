@@ -114,7 +114,7 @@ public record Reasoning(String question, String answer, String quote, List<Reaso
                             + (d.everywhere() ? "?" : " on " + NodeReports.joined(d.nodes()) + "?");
             case MountState.CannotSave _ -> "Why can’t it save?";
             case MountState.Differs _ -> "Why do its nodes differ?";
-            case MountState.NoCatalogRow _ when e.onlyConnectionLacksVersion() ->
+            case MountState.NoCatalogRow _ when e.assessed().onlyConnectionLacksVersion() ->
                     "Why can’t a connection open again?";
             case MountState.NoCatalogRow _ -> "Why would its next start fail?";
             case MountState.FileReplaced _ -> "Why could its next start fail?";

@@ -159,6 +159,11 @@ public final class Assessment {
                     || state instanceof MountState.FileReplaced;
         }
 
+        /// Returns true for a database engine that can start, although one of its connections can't.
+        public boolean onlyConnectionLacksVersion() {
+            return state instanceof MountState.NoCatalogRow && !(next instanceof NextStart.NoRow);
+        }
+
         public boolean down() {
             return state instanceof MountState.Down;
         }

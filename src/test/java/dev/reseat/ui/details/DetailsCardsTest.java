@@ -362,7 +362,7 @@ class DetailsCardsTest extends DetailsSetup {
         assertEquals(
                 """
                 DATABASE CONNECTIONS
-                Reloading this mount closes all its connections. Each one reopens when it is next used.
+                Reloading this mount closes all its connections. Each one tries to reopen when it is next used.
                 Reseat can’t see which binary a database connection runs, nor its version if it was opened without one. After you register a rebuild, reload its engine.
                 archive: postgresql-database-plugin, set to no version
                 oracle-main: oracle-db, set to v0.11.0\

@@ -83,6 +83,7 @@ public record BoardMount(
             case MountState.InOrder _ -> setTo.orElse(build);
             case MountState.Unknown _ -> build == null ? state.orElse(null) : build;
             case MountState.Down _, MountState.LastReloadFailed _ -> state.orElse(null);
+            case MountState _ when assessed.onlyConnectionLacksVersion() -> state.orElse(null);
             case MountState _ when running == null || running.blank() -> state.orElse(null);
             case MountState _ -> state.map(badge -> withBuild(running, badge)).orElse(null);
         };

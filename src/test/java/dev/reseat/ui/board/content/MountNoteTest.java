@@ -161,4 +161,12 @@ class MountNoteTest {
         String said = MountNote.sentences(ofPlugin(List.of(ROW_2), true, true));
         assertTrue(said.startsWith("pinned: A reload starts this version on every mount"), said);
     }
+
+    @Test
+    void anEngineDoesNotBlameItsOwnBuildForAConnection() {
+        Assessment now = Assessment.of(SampleCluster.withUnregisteredConnection());
+        BoardMount engine =
+                BoardMount.of(now.mount(new MountPath("db-ledger/")).orElseThrow(), "", false);
+        assertEquals("not in catalog", engine.shownBadge().orElseThrow().word());
+    }
 }
