@@ -572,6 +572,12 @@ class SharedFileWalkTest {
             } else if (manual.text().contains("Move it along") && setTo().size() > 1) {
                 send(move(setTo().getFirst()));
                 return false;
+            } else if (manual.text().contains("request credentials to be sure")) {
+                mendCatalog();
+                if (!cluster.broken().isEmpty()) {
+                    mend(null);
+                }
+                return false;
             } else if (manual.text().matches(".*(isn’t in the catalog|catalog lacks).*")) {
                 return mendCatalog();
             } else if (manual.kind() == ManualStep.Kind.REMOVE_CAUSE) {

@@ -77,7 +77,10 @@ class UnregisteredConnectionTest {
                 advice().first()
                         .getFirst()
                         .text()
-                        .startsWith("Register pg " + GONE + ", or move db/ › main"));
+                        .startsWith(
+                                "The catalog lacks pg "
+                                        + GONE
+                                        + ". Register it, or move db/ › main"));
     }
 
     @Test
@@ -145,7 +148,7 @@ class UnregisteredConnectionTest {
         assertTrue(
                 first.stream()
                         .takeWhile(m -> !m.text().startsWith("No other node"))
-                        .anyMatch(m -> m.text().startsWith("Register pg")),
+                        .anyMatch(m -> m.text().startsWith("The catalog lacks pg")),
                 first::toString);
     }
 

@@ -102,7 +102,7 @@ record ManualSteps(Situation s) {
                 .map(e ->
                         new ManualStep(
                                 Kind.REMOVE_OBSTACLE,
-                                "Register %s, or move %s to another version. Delete a connection only if nobody needs it."
+                                "The catalog lacks %s. Register it, or move %s to another version. Then request credentials to be sure. Delete a connection only if nobody needs it."
                                         .formatted(e.getKey(), Plurals.some(e.getValue()))))
                 .toList();
     }

@@ -352,7 +352,7 @@ class DetailsCardsTest extends DetailsSetup {
                 """
                 Why can’t a connection open again?
                 oracle-db v0.10.0 isn’t in the catalog, so the connection oracle-main can’t open again. If it is open, it works until the next reload, unseal or failover.
-                Register oracle-db v0.10.0, or move db-ledger/ › oracle-main to another version. Delete a connection only if nobody needs it.\
+                The catalog lacks oracle-db v0.10.0. Register it, or move db-ledger/ › oracle-main to another version. Then request credentials to be sure. Delete a connection only if nobody needs it.\
                 """,
                 first(SampleCluster.withUnregisteredConnection(), mount("db-ledger/")));
     }
