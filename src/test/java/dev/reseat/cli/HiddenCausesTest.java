@@ -33,7 +33,7 @@ class HiddenCausesTest {
     void aStrayLineEndIsNamedWithItsOption() {
         try (PracticeCluster cluster = CommandUser.oneNode("one", List.of("crm/"))) {
             CommandUser user = new CommandUser(folder).at(cluster);
-            user.run("reload --mount crm/\r --dry-run")
+            user.run("reload --mount cmr/\r --dry-run")
                     .ends(2)
                     .says("--mount has a stray line end");
             user.run("reload --mount crm/ --to v1.0.0\n --dry-run")

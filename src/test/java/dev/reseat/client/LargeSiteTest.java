@@ -55,7 +55,8 @@ class LargeSiteTest {
                                 "{\"type\": \"secret\", \"name\": \"docs\", \"version\": \"%s\", \"sha256\": \"%1$s\"}"
                                         .formatted(v))
                         .collect(Collectors.joining(","));
-        cluster.one.put(" sys/plugins/catalog", data("\"detailed\": [" + rows + "]"));
+        String oracle = "{\"type\": \"database\", \"name\": \"oracle\", \"version\": \"v1.0.0\"},";
+        cluster.one.put(" sys/plugins/catalog", data("\"detailed\": [" + oracle + rows + "]"));
         cluster.one.put(ENTRY, data("\"command\": \"docs\""));
 
         assertEquals(List.of(Concern.FILE_REPLACED), concerns());

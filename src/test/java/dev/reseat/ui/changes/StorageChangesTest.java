@@ -113,6 +113,7 @@ class StorageChangesTest {
     void aConnectionThatAsksForAnotherVersionOrPluginIsListedWithBoth() {
         assertEquals(
                 List.of(
+                        "db-ledger/: not in catalog, was as configured",
                         "db-ledger/ › archive: uses mysql-database-plugin, was postgresql-database-plugin",
                         "db-ledger/ › oracle-main: set to v0.12.0, was v0.11.0"),
                 lines(
