@@ -167,17 +167,27 @@ public final class SharedFiles {
     /// registered since may have taken the file, and a later start may show that it has changed again.
     public boolean nothingSince(
             Instant failure, Plugin failed, Plugin row, String node, NodeAddress asked) {
+        return !hasNewRival(failed, row, node, asked)
+                && !heldOtherBuildSince(failure, row, node, asked);
+    }
+
+    /// Returns true if a higher version shares the row's file, and no start of the failed one knew of it.
+    private boolean hasNewRival(Plugin failed, Plugin row, String node, NodeAddress asked) {
         List<FileStart> tries =
                 startsAt(row, node, asked).filter(start -> isOf(start, failed)).toList();
-        boolean noNewRival =
-                rivals(row).stream()
-                        .filter(r -> !r.equals(failed) && r.isHigherThan(row))
-                        .allMatch(r -> tries.stream().anyMatch(start -> start.knewOf(r.build())));
-        return noNewRival
-                && evidence(row, node, asked)
-                        .filter(start -> start.at().isAfter(failure))
-                        .filter(start -> start.ran() != isOf(start, row))
-                        .isEmpty();
+        return rivals(row).stream()
+                .filter(rival -> !rival.equals(failed) && rival.isHigherThan(row))
+                .anyMatch(rival -> tries.stream().noneMatch(start -> start.knewOf(rival.build())));
+    }
+
+    private boolean heldOtherBuildSince(Instant time, Plugin row, String node, NodeAddress asked) {
+        FileStart newest = evidence(row, node, asked).orElse(null);
+        if (newest == null || !newest.at().isAfter(time)) {
+            return false;
+        }
+        boolean rivalRan = newest.ran() && !isOf(newest, row);
+        boolean ownSumWasWrong = !newest.ran() && isOf(newest, row);
+        return rivalRan || ownSumWasWrong;
     }
 
     private boolean isOf(FileStart start, Plugin row) {
