@@ -218,7 +218,6 @@ class RowTableTest {
         });
     }
 
-    /// The keyboard doesn't reach the headers.
     @Test
     void theSortingSurvivesEveryStart() {
         Toolkit.run(() -> {
@@ -240,6 +239,7 @@ class RowTableTest {
         });
     }
 
+    /// The keyboard doesn't reach the headers.
     @Test
     void theColumnsMenuSortsByEachColumnThatIsOffered() {
         model.columns().offer("kind", false);
