@@ -18,9 +18,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A report that is saved again equals the one in the ticket. The folder `reports` has what the release itself saved, named after
-/// the runs. Each release has a series of a failure, a repair and `--continue`. `d8f52bcc` adds ways back to shared files, a database
+/// the runs. Most releases have a series of a failure, a repair and `--continue`. `d8f52bcc` adds ways back to shared files, a database
 /// engine's reload, and a Vault with file storage. There it said *can't save* after reviving two mounts, and again after a restart.
 /// `4bb2a9c4` adds denied and excused test reads, and good runs whose plans still ask for a restart.
+/// `1128d804` has rehearsals that ask the standbys first, and a move to a build that exits at once, with its way back.
 class ReportsOfReleasesTest {
     private static final Path STORED = Path.of("src/test/resources/stored");
     private static final Pattern IN_UTC = Pattern.compile("[0-9-]{10} [0-9:]{8} \\+00:00");
@@ -40,7 +41,10 @@ class ReportsOfReleasesTest {
         "d8f52bcc, json, 7",
         "4bb2a9c4, md, 17",
         "4bb2a9c4, csv, 17",
-        "4bb2a9c4, json, 6"
+        "4bb2a9c4, json, 6",
+        "1128d804, md, 10",
+        "1128d804, csv, 10",
+        "1128d804, json, 10"
     })
     void reportsOfOldRunsStayByteForByte(String commit, String extension, int count)
             throws IOException {

@@ -42,6 +42,7 @@ import dev.reseat.ui.state.SavedConnections;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.table.ColumnLayout;
+import dev.reseat.ui.table.Sorting;
 import dev.reseat.ui.table.TableModel;
 import dev.reseat.ui.table.View;
 import dev.reseat.ui.table.Views;
@@ -156,6 +157,14 @@ class StoredByReleasesTest {
                 columns::toString);
     }
 
+    @Test
+    void aTableKeepsItsSorting() {
+        var _ = written("1128d804");
+        assertEquals(
+                List.of(new Sorting.By("plugin", true)),
+                table(looks()).data().sortingProperty().get().by());
+    }
+
     /// The first release said *in order*, the second *as configured*.
     @ParameterizedTest
     @ValueSource(strings = {"e5cf25c", "5b9cc176", "72581530", "22f7d8b2"})
@@ -222,7 +231,8 @@ class StoredByReleasesTest {
         "bfa94c71, 127.0.85.11, 045216ba-c723-1dd0-2286-729bded24e69 c4078903-527b-4872-6579-347ddba5e597",
         "a0cb0bdc, 127.1.81.11, 5752744a-1ec6-641f-fa14-e837ea2b461b e572608b-0b7b-d920-d9fd-4f842de69ee5",
         "d8f52bcc, 127.0.54.11, 7ab1463a-d427-aca4-a1e2-78b888ab6ac4 a93933b4-8681-5f12-1a32-e3890a6fe676 68d5fda8-6417-0463-bc38-105ca3e84718",
-        "4bb2a9c4, 127.0.60.11, d01a18fc-2870-c020-76e7-595aab1fc4cd a1cbabab-260e-b47d-4a66-1f2b1be0679e"
+        "4bb2a9c4, 127.0.60.11, d01a18fc-2870-c020-76e7-595aab1fc4cd a1cbabab-260e-b47d-4a66-1f2b1be0679e",
+        "1128d804, 127.0.61.11, 84217395-494e-263c-8e45-cd798eac2ce1 216d71c2-3808-ea1a-82d2-4a9fdfc9aa68"
     })
     void connectionsOfRealServersKeepTheirClusterIds(String commit, String last, String ids) {
         assertEquals(
@@ -391,6 +401,7 @@ class StoredByReleasesTest {
     /// share a file with a rival, repair mounts that are down on all nodes, and say what they couldn't check. Those of `d8f52bcc`
     /// name the runs that they continue, go global for a silent standby, join a process, and give database connections a rival.
     /// Those of `4bb2a9c4` have denied, forwarded and excused test reads, and the checks `AWAITS_RESTART` and `ABANDONED_VERSION`.
+    /// Those of `1128d804` ask standbys before a rehearsal, go back to a restored file, and repeat the note about a restart.
     /// Each release has itself ended all killed runs but the last.
     @ParameterizedTest
     @CsvSource({
@@ -401,7 +412,8 @@ class StoredByReleasesTest {
         "bfa94c71, 11, b7254e5d",
         "a0cb0bdc, 22, 77f17155",
         "d8f52bcc, 19, 8a8bcefd",
-        "4bb2a9c4, 18, a1cab92f"
+        "4bb2a9c4, 18, a1cab92f",
+        "1128d804, 11, 423202b3"
     })
     void runsReadAsTheyDid(String commit, int count, String killed) throws IOException {
         CommandUser user = new CommandUser(written(commit).state());
@@ -490,6 +502,9 @@ class StoredByReleasesTest {
     /// `d8f52bcc`: On OpenBao, `crm/` and its neighbor are down on a standby. On Vault, `payroll/` couldn't initialize.
     ///
     /// `4bb2a9c4`: On OpenBao, `billing/` is down on a standby. On Vault with file storage, `payroll/` couldn't initialize.
+    ///
+    /// `1128d804`: On OpenBao, standbys have only stopped rehearsals. On Vault, `payroll/` could neither save nor initialize, while a way
+    /// back has cured `records/` and `zones/`.
     @ParameterizedTest
     @CsvSource({
         "edd6dc3c, openbao, 6",
@@ -505,7 +520,9 @@ class StoredByReleasesTest {
         "d8f52bcc, openbao, 2",
         "d8f52bcc, vault, 1",
         "4bb2a9c4, openbao, 1",
-        "4bb2a9c4, vault, 1"
+        "4bb2a9c4, vault, 1",
+        "1128d804, openbao, 0",
+        "1128d804, vault, 1"
     })
     void failuresThatStoodStillStand(String commit, String server, int count) throws IOException {
         JsonNode status = status(commit, server);
@@ -532,7 +549,8 @@ class StoredByReleasesTest {
         "d8f52bcc, openbao",
         "d8f52bcc, vault",
         "4bb2a9c4, openbao",
-        "4bb2a9c4, vault"
+        "4bb2a9c4, vault",
+        "1128d804, vault"
     })
     void failuresThatStoodAreNotesAfterALateUpgrade(String commit, String server)
             throws IOException {

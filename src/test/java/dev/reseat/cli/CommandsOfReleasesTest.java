@@ -58,7 +58,8 @@ class CommandsOfReleasesTest {
                         "bfa94c71",
                         "a0cb0bdc",
                         "d8f52bcc",
-                        "4bb2a9c4")) {
+                        "4bb2a9c4",
+                        "1128d804")) {
             Files.readAllLines(Path.of("src/test/resources/stored", commit, "commands.txt"))
                     .stream()
                     .filter(promise -> !kept.contains(promise))
