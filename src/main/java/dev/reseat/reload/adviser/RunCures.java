@@ -7,6 +7,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.RunFailures;
 import dev.reseat.reload.adviser.ManualStep.Kind;
+import dev.reseat.reload.plan.FileChecks;
 import dev.reseat.reload.shell.PodCommands;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.ConnectionResults.AtNode;
@@ -80,7 +81,12 @@ final class RunCures {
                         .orElse(lookInLog(nodes));
         return new ManualStep(
                 Kind.REMOVE_CAUSE,
-                "%s can’t start %s. %s".formatted(nodes, worst.program(), advice));
+                "%s can’t start %s. %s"
+                        .formatted(
+                                nodes,
+                                worst.program(),
+                                ManualSteps.withIdleStandbys(
+                                        advice, worst.words(), now.snapshot())));
     }
 
     /// Names what has failed at the start of mounts that respond all the same.
@@ -180,7 +186,7 @@ final class RunCures {
                             + " These commands check the file in each pod.",
                     pods.get()
                             .checksum(
-                                    run.nodes().stream().map(PlannedNode::asked).toList(),
+                                    needingFiles(),
                                     path,
                                     wanted.map(PluginBuild::sha256).orElse("")));
         }
@@ -211,6 +217,20 @@ final class RunCures {
                 "");
     }
 
+    /// Lists the nodes of the run, and the standbys that run no plugins. May name one twice.
+    private List<NodeAddress> needingFiles() {
+        List<NodeAddress> nodes = new ArrayList<>();
+        run.nodes().forEach(node -> nodes.add(node.asked()));
+        if (FileChecks.hasIdleStandbys(now.snapshot())) {
+            now.snapshot()
+                    .nodes()
+                    .known()
+                    .orElse(List.of())
+                    .forEach(node -> nodes.add(node.asked()));
+        }
+        return nodes;
+    }
+
     /// A run stops at the first node with a wrong or missing file. Without this step, each attempt would repair one node.
     Optional<ManualStep> otherFiles(NextStep repair) {
         List<String> repaired = nodesToRepair(repair);
@@ -222,7 +242,10 @@ final class RunCures {
                         .filter(repaired::contains)
                         .toList();
         if (nodes.isEmpty()) {
-            return Optional.empty();
+            return failures.causes().stream()
+                    .findFirst()
+                    .flatMap(cause -> ManualSteps.onIdleStandbys(cause, now.snapshot()))
+                    .map(text -> new ManualStep(Kind.CHECK_FILES, text));
         }
         String text =
                 "Check that file on %s too. The plugin hasn’t started there either, and only the server log tells why."

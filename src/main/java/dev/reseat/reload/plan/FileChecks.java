@@ -2,6 +2,7 @@ package dev.reseat.reload.plan;
 
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
+import dev.reseat.reload.FailoverCandidates;
 import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
@@ -116,7 +117,11 @@ public final class FileChecks {
             if (!lacking.isEmpty()) {
                 found.warn(
                         RiskKind.FAILS,
-                        comparing(Code.NEEDS_NEW_FILE, row, lacking, makeSure(lacking, row)));
+                        comparing(
+                                Code.NEEDS_NEW_FILE,
+                                row,
+                                lacking,
+                                makeSure(withIdleStandbys(lacking), row)));
             }
             catalog.file(row)
                     .filter(mentioned::add)
@@ -230,7 +235,10 @@ public final class FileChecks {
                             row,
                             unseen,
                             "%s Make sure that it holds %s on %s."
-                                    .formatted(text, row.build().label(), Plurals.some(unseen))));
+                                    .formatted(
+                                            text,
+                                            row.build().label(),
+                                            Plurals.some(withIdleStandbys(unseen)))));
         }
     }
 
@@ -288,6 +296,20 @@ public final class FileChecks {
 
     private static List<String> nodes(List<Start> starts, Predicate<Start> test) {
         return starts.stream().filter(test).map(s -> s.node().name()).distinct().toList();
+    }
+
+    /// Returns true if the cluster may have standbys that run no plugins. No plan lists them, but each needs the files to take over.
+    public static boolean hasIdleStandbys(ClusterSnapshot snapshot) {
+        if (!snapshot.traits().othersRunPlugins()) {
+            return !new FailoverCandidates(snapshot).alone();
+        }
+        return snapshot.nodes().known().orElse(List.of()).stream()
+                .anyMatch(node -> ExpectedNodes.runsNoPlugins(snapshot.traits(), node));
+    }
+
+    /// Names the nodes that need a file, for a sentence.
+    private List<String> withIdleStandbys(List<String> starting) {
+        return hasIdleStandbys(now.snapshot()) ? List.of("every node") : starting;
     }
 
     public static String makeSure(List<String> nodes, Plugin row) {
