@@ -2,6 +2,7 @@ package dev.reseat.reload.adviser;
 
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.RunningNodes;
@@ -53,8 +54,13 @@ final class RepairRules {
                                 a.state() instanceof MountState.CannotSave
                                         || rows.contains(a.location()))
                         .map(a -> a.mount().path());
+        // The cells keep how the run ended, also after a restart or step-down has cured that.
         Stream<MountPath> seen =
                 s.watched().stream()
+                        .filter(run ->
+                                run.checkedAgain()
+                                        .filter(ReloadEvent.CheckedAgain::allWell)
+                                        .isEmpty())
                         .filter(run -> run.cells().counts().failed() > 0)
                         .flatMap(run -> run.placedCells().filter(p -> run.cannotSave(p.place())))
                         .map(p -> p.mount().path());
