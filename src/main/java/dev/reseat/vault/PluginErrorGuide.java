@@ -84,6 +84,8 @@ public final class PluginErrorGuide {
         LACKS_PROGRAM,
         /// The file has another sum than the catalog.
         OTHER_SUM,
+        /// The server's user may not read or execute the file.
+        NOT_PERMITTED,
         /// The node's catalog lacks the row.
         UNREGISTERED,
         /// The program has started, and reports a trouble of its own.
@@ -201,10 +203,11 @@ public final class PluginErrorGuide {
                                     + " avoids this."),
                     // seen on OpenBao 2.6.1 and 2.7.2, also as status 403
                     new Known(
-                            "(fork/exec|checksum: open|lstat) <file> permission denied",
-                            "The server’s user may not read or execute the program.",
-                            "On {node}: chmod 755 {path}.{pods} Also check the folders above it, and that its file system"
-                                    + " isn’t mounted with noexec."),
+                                    "(fork/exec|checksum: open|lstat) <file> permission denied",
+                                    "The server’s user may not read or execute the program.",
+                                    "On {node}: chmod 755 {path}.{pods} Also check the folders above it, and that its file system"
+                                            + " isn’t mounted with noexec.")
+                            .is(Fault.NOT_PERMITTED),
                     // seen on Vault 1.21.4
                     new Known(
                             "error verifying checksum: read <file> is a directory",
@@ -447,6 +450,11 @@ public final class PluginErrorGuide {
 
     public static boolean wrongSum(String words) {
         return is(Fault.OTHER_SUM, words);
+    }
+
+    /// Returns true if the server may not read or execute the program.
+    public static boolean notPermitted(String words) {
+        return is(Fault.NOT_PERMITTED, words);
     }
 
     /// Returns true if the program has crashed or exited.

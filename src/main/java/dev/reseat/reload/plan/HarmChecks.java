@@ -316,7 +316,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
     private void wayBack() {
         Set<Right> missing = settings();
         Optional<Catalog> catalog = snapshot().catalog().known();
-        WayBackChecks ways = new WayBackChecks(assessment);
+        WayBackChecks ways = new WayBackChecks(assessment, evidence.notPermitted());
         TreeSet<String> gone = new TreeSet<>();
         TreeSet<String> unversioned = new TreeSet<>();
         TreeSet<String> needed = new TreeSet<>();

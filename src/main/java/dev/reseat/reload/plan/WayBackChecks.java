@@ -13,6 +13,7 @@ import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.plugins.Versions;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.MountState;
+import dev.reseat.vault.snapshot.ProcessKey;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,8 @@ public final class WayBackChecks {
     private enum File {
         OWN,
         SHARED,
+        /// A rehearsal has found that some node may not read or execute it.
+        NOT_PERMITTED,
         /// Reseat hasn't read the entries that name the files.
         UNREAD
     }
@@ -36,10 +39,16 @@ public final class WayBackChecks {
 
     private final Assessment now;
     private final Catalog catalog;
+    private final Set<ProcessKey> notPermitted;
     private final Map<File, Set<String>> builds = new EnumMap<>(File.class);
 
     WayBackChecks(Assessment now) {
+        this(now, Set.of());
+    }
+
+    WayBackChecks(Assessment now, Set<ProcessKey> notPermitted) {
         this.now = now;
+        this.notPermitted = notPermitted;
         this.catalog = now.snapshot().catalog().known().orElse(new Catalog(List.of(), List.of()));
     }
 
@@ -157,6 +166,9 @@ public final class WayBackChecks {
         File file = File.UNREAD;
         if (losesFile(old, version)) {
             file = File.SHARED;
+        } else if (notPermitted.contains(
+                new ProcessKey(old.type(), old.name(), old.build().version()))) {
+            file = File.NOT_PERMITTED;
         } else if (old.builtin()
                 || (wasRead(old)
                         && catalog.row(old.type(), old.name(), version)
@@ -177,6 +189,11 @@ public final class WayBackChecks {
                                 RiskKind.NO_WAY_BACK,
                                 Code.NO_WAY_BACK,
                                 "To go back to %s, you need a copy of its file, because another version uses the same one."
+                                        .formatted(names));
+                case NOT_PERMITTED ->
+                        found.note(
+                                Code.WAY_BACK_UNCHECKED,
+                                "Going back to %s works only once each node may read and execute its file."
                                         .formatted(names));
                 case UNREAD ->
                         found.note(

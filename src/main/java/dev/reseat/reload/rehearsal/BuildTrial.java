@@ -43,6 +43,9 @@ final class BuildTrial {
     /// The standbys that have just started the first build from their file.
     private final List<PlannedNode> startedFirst = new ArrayList<>();
 
+    /// The errors with which nodes have answered about the first build.
+    private final Map<PlannedNode, String> firstErrors = new LinkedHashMap<>();
+
     private @Nullable PluginProgram firstProgram;
     private @Nullable PluginProgram program;
 
@@ -90,6 +93,9 @@ final class BuildTrial {
                         Optional.ofNullable(found(node, program(node, change.to())))
                                 .orElse(program);
             } else {
+                if (old instanceof Part.Unreadable<PluginProgram>(VaultFailure.Rejected why)) {
+                    firstErrors.put(node, why.words());
+                }
                 endAll(
                         "a trial begins with %s, and on %s %s"
                                 .formatted(first.label(), node.name(), whyNot(old)));
@@ -154,6 +160,9 @@ final class BuildTrial {
             if (alone() && PluginProgram.missing(words)) {
                 List.copyOf(waiting).forEach(node -> end(node, new WouldFail(words)));
             }
+            if (!alone()) {
+                firstErrors.put(active, words);
+            }
             endAll(words);
             return;
         }
@@ -213,6 +222,8 @@ final class BuildTrial {
     /// A replaced file counts for the node that reports it. It counts for the active node too, which isn't asked after an objection.
     private void refused(Map<PlannedNode, Answer> objections) {
         String why = FirstBuildText.of(first, objections);
+        objections.forEach((node, answer) ->
+                firstErrors.put(node, TemporaryMountRequests.error(answer).orElse("")));
         cannotBegin(why);
         objections.forEach((node, answer) -> {
             if (FirstBuildText.wrongSum(answer)) {
@@ -241,7 +252,7 @@ final class BuildTrial {
 
     private void noteReplacedFile(PlannedNode node, String why) {
         if (untried.contains(node) && sharesFile()) {
-            publish.accept(node, new CannotTell(why, true));
+            publish.accept(node, new CannotTell(why, true, chmod()));
         }
     }
 
@@ -289,6 +300,10 @@ final class BuildTrial {
     /// Ends the trial for all nodes that have no outcome yet.
     void endAll(String why) {
         untried.addAll(waiting);
-        List.copyOf(waiting).forEach(node -> end(node, new CannotTell(why)));
+        List.copyOf(waiting).forEach(node -> end(node, new CannotTell(why, false, chmod())));
+    }
+
+    private Optional<String> chmod() {
+        return FirstBuildText.chmod(firstErrors, cluster.traits().product());
     }
 }

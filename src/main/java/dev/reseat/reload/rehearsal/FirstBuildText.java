@@ -6,10 +6,12 @@ import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.traits.Product;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Says why a rehearsal can't begin with the build that runs now. Its errors must not read like those of the new build. Pure.
 final class FirstBuildText {
@@ -57,6 +59,29 @@ final class FirstBuildText {
         }
         return BEGINS.formatted(first.label())
                 + String.join(" ", sentences).replaceFirst("\\.$", "");
+    }
+
+    /// Returns the cure for the nodes that may not read or execute the build. Empty if no error says that.
+    static Optional<String> chmod(Map<PlannedNode, String> errors, Product product) {
+        Map<String, List<PlannedNode>> denied = new LinkedHashMap<>();
+        errors.forEach((node, words) -> {
+            if (PluginErrorGuide.notPermitted(words)) {
+                denied.computeIfAbsent(words, _ -> new ArrayList<>()).add(node);
+            }
+        });
+        if (denied.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> cures = new ArrayList<>();
+        denied.forEach((words, nodes) ->
+                cures.add(
+                        TrialText.explained(
+                                words,
+                                product,
+                                nodes.stream().map(PlannedNode::name).toList(),
+                                nodes.getFirst().asked())));
+        cures.add("Check the new version’s file too, and rehearse again.");
+        return Optional.of(String.join(" ", cures));
     }
 
     static boolean wrongSum(Answer answer) {

@@ -36,6 +36,11 @@ public record RehearsalResult(List<Trial> trials, String left) {
                     || (outcome instanceof Fails f && PluginErrorGuide.fileMissing(f.words()));
         }
 
+        /// Returns the cure if the trial couldn't begin because of the permissions of the running build's file.
+        public Optional<String> chmod() {
+            return outcome instanceof CannotTell unknown ? unknown.chmod() : Optional.empty();
+        }
+
         public boolean failsOnSum() {
             return outcome instanceof Fails f && PluginErrorGuide.wrongSum(f.words());
         }
@@ -80,13 +85,24 @@ public record RehearsalResult(List<Trial> trials, String left) {
     ///
     /// @param why a clause for the user
     /// @param fileReplaced true if the file that both builds share no longer holds the running one, so it may hold the new one
-    public record CannotTell(String why, boolean fileReplaced) implements Outcome {
+    /// @param chmod the cure as sentences, if some node may not read or execute the running build; otherwise empty
+    public record CannotTell(String why, boolean fileReplaced, Optional<String> chmod)
+            implements Outcome {
         static final CannotTell WITHOUT_VARIABLES =
                 new CannotTell(
                         "it didn’t start without its environment variables and your mounts’ options, which a rehearsal doesn’t pass on");
 
         public CannotTell(String why) {
             this(why, false);
+        }
+
+        public CannotTell(String why, boolean fileReplaced) {
+            this(why, fileReplaced, Optional.empty());
+        }
+
+        /// Returns the clause as the end of a sentence, and then the cure.
+        String explanation() {
+            return why + "." + chmod.map(" "::concat).orElse("");
         }
 
         /// Returns true if the file has been replaced, or has passed the check of its sum.
@@ -130,7 +146,7 @@ public record RehearsalResult(List<Trial> trials, String left) {
     }
 
     /// Returns a copy that keeps the earlier results of each build that no node could try now, and says so. A wrong sum stays
-    /// until an answer ends it for its node, whatever the other nodes could try.
+    /// until an answer ends it for its node, whatever the other nodes could try. A file that needs `chmod` outdates a good result.
     public RehearsalResult keeping(List<Trial> earlier) {
         if (trials.isEmpty()) {
             return new RehearsalResult(earlier, left);
@@ -146,6 +162,7 @@ public record RehearsalResult(List<Trial> trials, String left) {
             Optional<Trial> before =
                     earlier.stream()
                             .filter(t -> t.decided() && t.isAbout(now.change(), now.node()))
+                            .filter(t -> t.fails() || now.chmod().isEmpty())
                             .findFirst();
             if (before.isEmpty() || !(now.outcome() instanceof CannotTell unknown)) {
                 continue;
@@ -154,11 +171,11 @@ public record RehearsalResult(List<Trial> trials, String left) {
             if (before.get().failsOnSum() ? !unknown.endsWrongSum() : !triedElsewhere) {
                 kept = kept.with(before.get());
                 note =
-                        "The last rehearsal couldn’t try %s%s, so the earlier result stands: %s."
+                        "The last rehearsal couldn’t try %s%s, so the earlier result stands: %s"
                                 .formatted(
                                         now.change().label(),
                                         triedElsewhere ? " on " + now.node().name() : "",
-                                        unknown.why());
+                                        unknown.explanation());
             }
         }
         return kept.leaving((note + " " + left).strip());

@@ -20,6 +20,7 @@ import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.snapshot.ProcessKey;
 import dev.reseat.vault.traits.Product;
 import dev.reseat.vault.traits.ServerTraits;
 import dev.reseat.vault.traits.ServerTraits.AfterFailure;
@@ -29,7 +30,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Describes where new builds start: as checks of a plan, and as the verdict of a rehearsal. Pure.
@@ -117,7 +120,13 @@ public final class TrialText {
                         .filter(t -> !t.change().isIn(started))
                         .map(t -> t.change().fullName() + " on " + t.node().name())
                         .toList();
-        return new StartEvidence(checks, start, missing);
+        Set<ProcessKey> notPermitted =
+                known.stream()
+                        .filter(t -> t.chmod().isPresent())
+                        .map(Trial::change)
+                        .map(c -> new ProcessKey(c.type(), c.plugin(), c.from().version()))
+                        .collect(Collectors.toSet());
+        return new StartEvidence(checks, start, missing, Map.of(), notPermitted);
     }
 
     /// Returns the verdict of a rehearsal of one build.
@@ -166,7 +175,7 @@ public final class TrialText {
                 case Awaited _ -> {}
                 case Starts _ -> starts.add(t);
                 case Fails f -> add(fails, cause(f, List.of(), t, traits), t);
-                case CannotTell(String why, _) -> add(unknown, why, t);
+                case CannotTell c -> add(unknown, c.explanation(), t);
             }
         }
         List<Check> checks = new ArrayList<>();
@@ -195,7 +204,7 @@ public final class TrialText {
                         check(
                                 Check.Level.WARNING,
                                 Check.Code.START_UNKNOWN,
-                                "It’s unknown whether %s starts on %s: %s."
+                                "It’s unknown whether %s starts on %s: %s"
                                         .formatted(build, names(at), why),
                                 at)));
         if (!starts.isEmpty()) {

@@ -218,8 +218,9 @@ public final class PlanView extends VBox {
         Visibility.show(send, !untried);
         boolean refused = tokenRefused.getValue();
         rehearse.setDisable(refused && !busy);
-        // then the next step is another token
-        String look = refused || asking || !denied.isEmpty() ? "" : "primary";
+        // then another step comes first
+        String look =
+                refused || asking || !denied.isEmpty() || rehearsal.needsChmod() ? "" : "primary";
         PanelWidgets.emphasize(send, alarming ? "danger-button" : look);
         PanelWidgets.shorten(
                 send,

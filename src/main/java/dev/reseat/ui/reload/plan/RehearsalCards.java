@@ -52,7 +52,7 @@ record RehearsalCards(
                                         ? Messages.text("reload.rehearse.start", what)
                                         : Messages.text("reload.rehearse.start.active", what);
         Action button =
-                plan.says(Check.Code.FAILS_ON_NODE) && !failedNodes().isEmpty()
+                needsChmod() || (plan.says(Check.Code.FAILS_ON_NODE) && !failedNodes().isEmpty())
                         ? Action.recommended("reload-rehearse", text, check)
                         : Action.plain("reload-rehearse", text, check);
         return Optional.of(
@@ -60,6 +60,11 @@ record RehearsalCards(
                         known.offered()
                                 ? about(what, known.risk())
                                 : Messages.text("reload.rehearse.ask", what)));
+    }
+
+    /// Returns true if the next step is to mend a file's permissions, and to rehearse again.
+    boolean needsChmod() {
+        return known.offered() && known.trials().stream().anyMatch(t -> t.chmod().isPresent());
     }
 
     /// Says what a rehearsal of some [#versions] does.
@@ -80,7 +85,7 @@ record RehearsalCards(
         boolean fails = failures(cards);
         for (Check c : results()) {
             if (c.level() != Check.Level.PASS) {
-                cards.add(card(cards, Tone.UNKNOWN, c.text()));
+                cards.add(unknown(cards, c.text()));
             } else if (fails) {
                 TextLine line = new TextLine(TextLine.Mark.GOOD, c.text());
                 cards.add(Card.section("reload-rehearsal-starts", "").with(line));
@@ -92,6 +97,20 @@ record RehearsalCards(
                 .filter(r -> !r.running() && !r.result().left().isEmpty())
                 .ifPresent(r -> cards.add(card(cards, Tone.ATTENTION, r.result().left())));
         return cards;
+    }
+
+    /// Puts the cure that ends a text below its finding.
+    private Card unknown(List<Card> before, String text) {
+        Optional<String> cure =
+                known.trials().stream()
+                        .flatMap(t -> t.chmod().stream())
+                        .filter(text::endsWith)
+                        .findFirst();
+        if (cure.isEmpty()) {
+            return card(before, Tone.UNKNOWN, text);
+        }
+        String finding = text.substring(0, text.length() - cure.get().length()).strip();
+        return card(before, Tone.UNKNOWN, finding).with(TextLine.plain(cure.get()));
     }
 
     /// The checks of the plan that come from its rehearsal, without the failures.
