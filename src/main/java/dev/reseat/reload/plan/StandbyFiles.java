@@ -380,7 +380,7 @@ final class StandbyFiles {
                 "PLUGIN_DIRECTORY/"
                         + folder(row).map(ReleaseFolder::file).orElseGet(() -> file(row));
         return inPods.map(pods -> pods.checksum(addresses(), path, row.build().sha256()))
-                .or(() -> checksum(row, path))
+                .or(() -> checksum(row, path).map(sum -> executable(path) + "\n" + sum))
                 .orElse("");
     }
 
@@ -410,11 +410,14 @@ final class StandbyFiles {
         cd PLUGIN_DIRECTORY
         for host in %1$s; do
           scp -p %2$s "$host:PLUGIN_DIRECTORY/%2$s.new" &&
-          ssh "$host" 'cd PLUGIN_DIRECTORY && %3$smv %2$s.new %2$s'
+          ssh "$host" 'cd PLUGIN_DIRECTORY && { %3$s; } && %4$smv %2$s.new %2$s'
         done\
         """
                 .formatted(
-                        hosts, file, checksum(row, file + ".new").map(c -> c + " && ").orElse(""));
+                        hosts,
+                        file,
+                        executable(file + ".new"),
+                        checksum(row, file + ".new").map(c -> c + " && ").orElse(""));
     }
 
     /// Unpacks over a folder that exists, so that it also completes one which has only the program.
@@ -422,13 +425,20 @@ final class StandbyFiles {
         return """
         cd PLUGIN_DIRECTORY
         for host in %s; do
-          tar -cf - %s | ssh "$host" 'cd PLUGIN_DIRECTORY && tar -xpf -%s'
+          tar -cf - %s | ssh "$host" 'cd PLUGIN_DIRECTORY && tar -xpf - && { %s; }%s'
         done\
         """
                 .formatted(
                         hosts,
                         folder.path(),
+                        executable(folder.file()),
                         checksum(row, folder.file()).map(c -> " && " + c).orElse(""));
+    }
+
+    /// Only warns, so that the sum still decides the exit code.
+    private static String executable(String file) {
+        return "test -x \"%1$s\" || echo \"WARNING: %1$s is missing or not executable\""
+                .formatted(file);
     }
 
     private static Optional<String> checksum(Plugin row, String file) {

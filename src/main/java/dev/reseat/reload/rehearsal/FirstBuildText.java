@@ -18,7 +18,7 @@ final class FirstBuildText {
     private static final String BEGINS = "a rehearsal begins with %s, which runs now. ";
 
     private static final String GONE =
-            "The file of that build is gone from %s. %s may still have it. Compare the sha256 on each node instead";
+            "The file of that build is gone from %s. %s may still have it. Compare the sha256 on each node instead, and make sure that the file is executable";
 
     private FirstBuildText() {}
 

@@ -4,11 +4,10 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Tunnel;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Formats `kubectl` commands for the user to paste into a POSIX shell.
 public record PodCommands(Tunnel.Kubernetes tunnel) {
@@ -20,21 +19,24 @@ public record PodCommands(Tunnel.Kubernetes tunnel) {
         return Optional.ofNullable(plan.origin().kubernetes()).map(PodCommands::new);
     }
 
-    /// Prints a program's sha256 in each pod, below the expected one.
+    /// Warns of each pod that can't execute a program. Then prints its sha256 in each, below the expected one.
     ///
     /// @param path the program's path in the pods
     public String checksum(List<NodeAddress> nodes, String path, String sha256) {
-        Stream<String> expected =
-                sha256.isEmpty()
-                        ? Stream.empty()
-                        : Stream.of("echo " + PosixShell.quoted(sha256 + "  expected"));
-        String sum = " -- sha256sum " + PosixShell.quoted(path);
-        Stream<String> onEachPod =
-                nodes.stream()
-                        .map(this::pod)
-                        .distinct()
-                        .map(pod -> kubectl() + " exec " + pod + sum);
-        return Stream.concat(expected, onEachPod).collect(Collectors.joining("\n"));
+        List<String> pods = nodes.stream().map(this::pod).distinct().toList();
+        String file = PosixShell.quoted(path);
+        List<String> lines = new ArrayList<>();
+        for (String pod : pods) {
+            String warning = PosixShell.quoted("WARNING: found no executable file in " + pod);
+            lines.add(
+                    "%s exec %s -- test -x %s || echo %s".formatted(kubectl(), pod, file, warning));
+        }
+        if (!sha256.isEmpty()) {
+            lines.add("echo " + PosixShell.quoted(sha256 + "  expected"));
+        }
+        pods.forEach(
+                pod -> lines.add("%s exec %s -- sha256sum %s".formatted(kubectl(), pod, file)));
+        return String.join("\n", lines);
     }
 
     /// Makes a pasted request reach a pod: names the forward to open, and uses its port.
