@@ -203,10 +203,16 @@ final class BuildTrial {
         Map<PlannedNode, Answer> objections = new LinkedHashMap<>();
         for (PlannedNode standby : reached.stream().filter(n -> !n.equals(active)).toList()) {
             Answer answer = requests.mountAt(standby);
-            if (requests.madeBy(answer)) {
+            if (requests.savedOnlyAtStandby(answer)) {
+                Answer removal = requests.unmountAt(standby);
+                if (!(removal instanceof Answer.Done)) {
+                    objections.put(standby, new Answer.Lost("it has kept the temporary mount"));
+                    return objections;
+                }
+                startedFirst.add(standby);
+            } else if (requests.madeBy(answer)) {
                 return Map.of();
-            }
-            if (answer instanceof Answer.Refused refused && refused.redirected()) {
+            } else if (answer instanceof Answer.Refused refused && refused.redirected()) {
                 startedFirst.add(standby);
             } else {
                 objections.put(standby, answer);

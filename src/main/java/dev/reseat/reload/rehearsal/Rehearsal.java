@@ -203,10 +203,14 @@ public final class Rehearsal {
                         .toList();
         List<PlannedNode> nodes = left.isEmpty() ? List.of() : nodes(whole(cluster.readNodes()));
         if (!nodes.isEmpty()) {
-            left.forEach(m ->
-                    remove(
-                            m,
-                            new TemporaryMountRequests(cluster, clock, m, nodes, (_, _, _) -> {})));
+            for (TemporaryMount mount : left) {
+                TemporaryMountRequests requests =
+                        new TemporaryMountRequests(cluster, clock, mount, nodes, (_, _, _) -> {});
+                // Such a mount keeps its plugin until a failover has shown it to the active node.
+                if (!requests.isOnlyOnStandby()) {
+                    remove(mount, requests);
+                }
+            }
         }
         return result;
     }

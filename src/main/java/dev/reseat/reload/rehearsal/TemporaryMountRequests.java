@@ -40,6 +40,9 @@ final class TemporaryMountRequests {
     /// True if the server has refused the first request, so that nothing has to be removed.
     private boolean unmade;
 
+    /// Says where and why the mount is left, if only a standby has it.
+    private Optional<String> leftAtStandby = Optional.empty();
+
     @FunctionalInterface
     interface Sent {
         void add(NodeAddress node, PlannedRequest request, Answer answer);
@@ -93,7 +96,7 @@ final class TemporaryMountRequests {
     }
 
     /// Sends a standby the request for the mount, which it may not forward. It starts the plugin before it finds that it can't save,
-    /// and keeps nothing (seen on OpenBao 2.7.2).
+    /// and usually keeps nothing (seen on OpenBao 2.7.2).
     Answer mountAt(PlannedNode standby) {
         // The manual's policy may not read the new catalog row, so the raft index stands for it.
         Optional<String> lag = awaitData(standby);
@@ -113,6 +116,21 @@ final class TemporaryMountRequests {
             }
             clock.pause(BETWEEN_REQUESTS);
         }
+    }
+
+    /// Returns true if a standby has saved the mount unknown to the active node. OpenBao 2.7.2 does that on PostgreSQL storage, in a
+    /// namespace with its own seal.
+    boolean savedOnlyAtStandby(Answer answer) {
+        return answer instanceof Answer.Done
+                && cluster.readMount(active, mount.path()) instanceof MountReading.NoMount;
+    }
+
+    /// Removes such a mount, which would otherwise appear on all nodes at the next failover.
+    Answer unmountAt(PlannedNode standby) {
+        Answer answer = ask(standby.asked(), mount.unmount().unforwarded());
+        leftAtStandby =
+                error(answer).map(why -> standby.name() + " (" + TrialText.shortened(why) + ")");
+        return answer;
     }
 
     /// Returns true if a standby's request has made the mount, as it does behind a proxy that drops the header.
@@ -222,6 +240,12 @@ final class TemporaryMountRequests {
         if (unmade) {
             return Optional.empty();
         }
+        if (leftAtStandby.isPresent()) {
+            // Without its plugin, the mount would be down after a failover.
+            return Optional.of(
+                    "Reseat couldn’t remove %s from %s. Its plugin stays in the catalog. After the next failover, look for that mount, and disable it before you deregister the plugin."
+                            .formatted(mount.path(), leftAtStandby.get()));
+        }
         MountReading seen = cluster.readMount(active, mount.path());
         if (seen instanceof MountReading.Own own && mount.is(own)) {
             Optional<String> error = unmount();
@@ -234,6 +258,17 @@ final class TemporaryMountRequests {
         return send(mount.deregister(mount.first()))
                 .or(() -> send(mount.deregister(mount.tried())))
                 .flatMap(this::left);
+    }
+
+    /// Returns true if the active node lacks the mount, and a standby has it.
+    boolean isOnlyOnStandby() {
+        return cluster.readMount(active, mount.path()) instanceof MountReading.NoMount
+                && nodes.stream()
+                        .filter(node -> !node.asked().equals(active))
+                        .anyMatch(node ->
+                                cluster.readMount(node.asked(), mount.path())
+                                                instanceof MountReading.Own own
+                                        && mount.is(own));
     }
 
     private Optional<String> unmount() {
