@@ -75,7 +75,7 @@ public final class Rehearsal {
             return Optional.empty();
         }
         return Optional.of(
-                "If the running build writes or fails while it initializes, a rehearsal can make a standby restart all its plugins.");
+                "If the running build writes or fails while it initializes, a rehearsal can make a standby restart all its plugins. On PostgreSQL storage, it usually does so with any build.");
     }
 
     /// Tries each new build of a plan on each node. The trial has no environment variables, because the catalog doesn't reveal them.
