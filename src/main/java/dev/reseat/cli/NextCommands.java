@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -324,7 +325,18 @@ record NextCommands(
     private boolean namesRun(NextStep step) {
         return List.of(Kind.RETRY, Kind.CONTINUE, Kind.GO_BACK).contains(step.kind())
                 && advice.possible().contains(step)
-                && run().filter(run -> !ConnectionRules.proposed(step, run)).isPresent();
+                && run().filter(run ->
+                                !ConnectionRules.proposed(step, run) && !retriesUnsaved(step, run))
+                        .isPresent();
+    }
+
+    /// `--retry` may leave out the mounts that couldn't save in its run, because their step is the step-down.
+    private static boolean retriesUnsaved(NextStep step, ReloadRun run) {
+        Set<MountPath> mounts = Set.copyOf(step.mounts());
+        return step.kind() == Kind.RETRY
+                && run.placedCells()
+                        .anyMatch(p ->
+                                mounts.contains(p.mount().path()) && run.cannotSave(p.place()));
     }
 
     private ShellCommand ofRun(FollowUp step) {
