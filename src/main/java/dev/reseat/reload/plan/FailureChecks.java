@@ -250,7 +250,7 @@ final class FailureChecks {
                                 !newest.suspected() ? "for" : "possibly for",
                                 Plurals.some(mounts),
                                 Plurals.some(nodes),
-                                newest.words());
+                                newest.shown());
         Set<FailedReload> notes = Set.copyOf(now.failures().old());
         boolean recent = all.stream().anyMatch(f -> f.recentAt(time) && !notes.contains(f));
         return new Check(

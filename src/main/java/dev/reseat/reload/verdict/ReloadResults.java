@@ -15,6 +15,7 @@ import dev.reseat.reload.Verdict;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.Cells;
 import dev.reseat.reload.state.ConnectionResults;
+import dev.reseat.reload.state.FirstError;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.ReloadRun.Placed;
 import dev.reseat.reload.state.RunReporting;
@@ -27,6 +28,7 @@ import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReload.Sign;
 import dev.reseat.vault.snapshot.NodeRole;
@@ -84,6 +86,7 @@ public record ReloadResults(
         ReloadResults results =
                 new ReloadResults(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         results.addCells(run);
+        FirstError.of(run).ifPresent(first -> results.showInsteadOfWrongSums(first, run.plan()));
         results.addReports(run);
         results.addNeighbors(run);
         results.addConnections(run);
@@ -136,6 +139,30 @@ public record ReloadResults(
                 failure(run, p, explained.contains(run.stepOf(p.place()))).ifPresent(failed::add);
             }
         }
+    }
+
+    /// After a failed start, a mount tries its old build, whose sum a shared file no longer has. That hides the cause.
+    private void showInsteadOfWrongSums(FirstError first, ReloadPlan plan) {
+        record Started(PluginType type, String plugin, PluginBuild build) {}
+        if (PluginErrorGuide.wrongSum(first.words())) {
+            return;
+        }
+        // The error of a request with several builds may be about any of them.
+        Set<Started> blamed =
+                first.mounts().stream()
+                        .map(m ->
+                                new Started(
+                                        m.path().type(),
+                                        m.plugin(),
+                                        ReloadPlan.starts(plan.choice(), m)))
+                        .collect(Collectors.toSet());
+        String error = sentence(first.words());
+        failed.replaceAll(f -> {
+            boolean same =
+                    f.node().name().equals(first.node())
+                            && blamed.equals(Set.of(new Started(f.type(), f.plugin(), f.tried())));
+            return same && PluginErrorGuide.wrongSum(f.words()) ? f.showing(error) : f;
+        });
     }
 
     private static Optional<StepReports> reports(ReloadRun run, Placed p) {
@@ -215,6 +242,7 @@ public record ReloadResults(
                         .orElseGet(() ->
                                 new PlannedNode(
                                         down.node(), new NodeAddress(""), NodeRole.UNKNOWN, null));
+        String error = sentence(down.words());
         return new FailedReload(
                 down.mount(),
                 "",
@@ -225,7 +253,8 @@ public record ReloadResults(
                 Set.of(),
                 sign,
                 end(run),
-                sentence(down.words()),
+                error,
+                error,
                 run.plan().id().value(),
                 false,
                 0);
@@ -286,6 +315,7 @@ public record ReloadResults(
 
     /// Only the active node opens connections, whichever that is.
     private static FailedReload ofConnection(ReloadRun run, ConnectionResult result, String node) {
+        String error = sentence(result.reason());
         return new FailedReload(
                 new MountLocation(run.plan().origin().namespace(), result.connection().engine()),
                 result.connection().name(),
@@ -296,7 +326,8 @@ public record ReloadResults(
                 Set.of(),
                 result.down() ? Sign.NAMED : Sign.UNANSWERED,
                 end(run),
-                sentence(result.reason()),
+                error,
+                error,
                 run.plan().id().value(),
                 false,
                 0);
@@ -418,6 +449,7 @@ public record ReloadResults(
                     .filter(Objects::nonNull)
                     .forEach(showed::add);
         }
+        String error = sentence(words);
         return new FailedReload(
                 plan.locate(p.mount()),
                 "",
@@ -428,7 +460,8 @@ public record ReloadResults(
                 showed,
                 sign,
                 end(run),
-                sentence(words),
+                error,
+                error,
                 plan.id().value(),
                 hides,
                 0);

@@ -27,6 +27,7 @@ import java.util.Set;
 /// @param tried the build that should start; without a sha256 if that was unknown
 /// @param showed the builds that the mount may report while it is failed
 /// @param words the server's error text, on one line
+/// @param shown the error for the user; rules read `words`
 /// @param run the ID of the run
 /// @param hides true if a standby has answered with an error that it would hide in a cluster-wide reload
 /// @param reports the number of nodes that had reported, if the error is from a report of Vault Enterprise; otherwise 0
@@ -41,6 +42,7 @@ public record FailedReload(
         Sign sign,
         Instant at,
         String words,
+        String shown,
         String run,
         boolean hides,
         int reports) {
@@ -135,6 +137,7 @@ public record FailedReload(
                 Sign.SUSPECTED,
                 at,
                 words,
+                shown,
                 run,
                 false,
                 0);
@@ -157,6 +160,7 @@ public record FailedReload(
                 Sign.SUSPECTED,
                 at,
                 why,
+                why,
                 run,
                 false,
                 0);
@@ -177,9 +181,29 @@ public record FailedReload(
                 sign,
                 at,
                 words,
+                shown,
                 run,
                 false,
                 count);
+    }
+
+    /// Returns the same with another error for the user.
+    public FailedReload showing(String error) {
+        return new FailedReload(
+                mount,
+                connection,
+                accessor,
+                plugin,
+                node,
+                tried,
+                showed,
+                sign,
+                at,
+                words,
+                error,
+                run,
+                hides,
+                reports);
     }
 
     public boolean reported() {

@@ -139,7 +139,7 @@ public record FailedReloads(
                         .toList();
         return "%s on %s on %s: %s"
                 .formatted(
-                        what(failures), NodeReports.joined(nodes), newest.when(), newest.words());
+                        what(failures), NodeReports.joined(nodes), newest.when(), newest.shown());
     }
 
     private static String what(List<FailedReload> failures) {
