@@ -97,8 +97,7 @@ public final class Main {
         if (!first.matches("[a-zA-Z]+")) {
             return Optional.empty();
         }
-        return SimilarNames.to(first, Commands.NAMES)
-                .map(name -> "There is no command " + first + ". Did you mean " + name + "?");
+        return SimilarNames.correction("command", first, Commands.NAMES);
     }
 
     /// Parses the options. Returns null if the answer has already been printed.

@@ -84,7 +84,11 @@ public final class CommandFailure extends Exception {
         }
         for (int i = 1; i < arguments.size(); i++) {
             String word = arguments.get(i);
-            if (word.matches("(?s)[\\r\\n].*|.*[\\r\\n]")) {
+            // The name of a mount may have one.
+            boolean mount =
+                    word.startsWith("--mount=")
+                            || (arguments.get(i - 1).equals("--mount") && !word.isBlank());
+            if (!mount && word.matches("(?s)[\\r\\n].*|.*[\\r\\n]")) {
                 // Only options are named, because a value can be a secret.
                 String before = word.startsWith("--") ? word : arguments.get(i - 1);
                 String which =
@@ -108,9 +112,11 @@ public final class CommandFailure extends Exception {
     public static CommandFailure unknown(String kind, String typed, Collection<String> names) {
         return new CommandFailure(
                 Code.UNKNOWN_NAME,
-                "There is no %s %s. %s"
-                        .formatted(kind, typed, SimilarNames.hint(typed, names))
-                        .strip());
+                SimilarNames.correction(kind, typed, names)
+                        .orElseGet(() ->
+                                "There is no %s %s. %s"
+                                        .formatted(kind, typed, SimilarNames.choices(names))
+                                        .strip()));
     }
 
     String code() {

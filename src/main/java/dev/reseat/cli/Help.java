@@ -70,10 +70,10 @@ public final class Help {
                 e.getCommandLine().getCommandSpec().options().stream()
                         .map(o -> o.longestName())
                         .toList();
-        Optional<String> hint =
-                insteadOf(word)
-                        .or(() ->
-                                SimilarNames.to(word, options).map(n -> "Did you mean " + n + "?"));
-        return ("There is no option " + word + ". " + hint.orElse("")).strip();
+        String unknown = "There is no option " + word + ".";
+        return insteadOf(word)
+                .map(hint -> unknown + " " + hint)
+                .or(() -> SimilarNames.correction("option", word, options))
+                .orElse(unknown);
     }
 }

@@ -1,6 +1,7 @@
 package dev.reseat.cli;
 
 import dev.reseat.reload.ReloadTarget.OfPlugin;
+import dev.reseat.text.Blanks;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Part;
@@ -58,7 +59,7 @@ record NameLookup(Assessment now) {
     }
 
     private static String path(String typed) {
-        String name = typed.stripTrailing();
+        String name = Blanks.strip(typed);
         return name.endsWith("/") ? name : name + "/";
     }
 

@@ -16,19 +16,26 @@ public final class SimilarNames {
 
     private SimilarNames() {}
 
-    /// Returns a sentence with the nearest name, or else with some names. Empty if there are none.
-    static String hint(String typed, Collection<String> names) {
+    /// Returns a sentence with some names. Empty if there are none.
+    static String choices(Collection<String> names) {
         if (names.isEmpty()) {
             return "";
         }
         String all = names.size() <= LISTED ? String.join(", ", names) : Plurals.some(names);
+        return "Choose from: " + all + ".";
+    }
+
+    /// Says that a name doesn't exist, and asks for the nearest one. Empty if none is similar.
+    public static Optional<String> correction(String kind, String typed, Collection<String> names) {
         return to(typed, names)
-                .map(name -> "Did you mean " + name + "?")
-                .orElse("Choose from: " + all + ".");
+                .map(name -> new NamePair(typed, name).toldApart())
+                .map(pair ->
+                        "There is no %s %s. Did you mean %s?"
+                                .formatted(kind, pair.typed(), pair.meant()));
     }
 
     /// Returns empty if no name is similar.
-    public static Optional<String> to(String typed, Collection<String> names) {
+    private static Optional<String> to(String typed, Collection<String> names) {
         String wanted = plain(typed);
         return names.stream()
                 .map(name ->

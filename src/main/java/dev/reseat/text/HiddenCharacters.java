@@ -26,6 +26,11 @@ public final class HiddenCharacters {
         return replaced(text, c -> hidden(c) && c != '\n' && c != '\t');
     }
 
+    /// Shows each space too, and all that isn't ASCII. Only for messages, because [#original] doesn't undo it.
+    public static String spelled(String name) {
+        return replaced(name, c -> c < ' ' || c > '~').replace(" ", sign(' '));
+    }
+
     /// Returns the name as the server knows it.
     public static String original(String name) {
         return name.indexOf(OPEN) < 0
