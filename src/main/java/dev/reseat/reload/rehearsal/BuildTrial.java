@@ -253,6 +253,9 @@ final class BuildTrial {
     void firstBuildFailed(PlannedNode node, String error) {
         if (PluginErrorGuide.wrongSum(error)) {
             noteReplacedFile(node, FirstBuildText.fileGone(first));
+        } else if (PluginErrorGuide.notPermitted(error) && untried.contains(node)) {
+            firstErrors.put(node, error);
+            publish.accept(node, new CannotTell(FirstBuildText.fails(first), false, chmod()));
         }
     }
 

@@ -27,6 +27,11 @@ final class FirstBuildText {
         return BEGINS.formatted(first.label()) + GONE.formatted("at least one node", "The others");
     }
 
+    /// Returns a clause for a node whose cure tells the cause.
+    static String fails(PluginBuild first) {
+        return BEGINS.formatted(first.label()) + "That fails there";
+    }
+
     /// Returns a clause that names each node with its cause.
     ///
     /// @param objections the answers to the request for the temporary mount
