@@ -264,4 +264,44 @@ class CommandErrorsTest {
         assertTrue(help.contains("Commands:") && help.contains("VAULT_CACERT"), help);
         assertTrue(shell.run("reseat help back").startsWith("Usage: reseat back"), shell::printed);
     }
+
+    @Test
+    void aByteOrderMarkAndSpacesAtBothEndsAreIgnoredUnlessAMountHasThem() {
+        try (PracticeCluster cluster =
+                CommandUser.oneNode("one", List.of("a/", "b/", " b/", "b\u00a0/"))) {
+            CommandUser user = new CommandUser(folder).at(cluster);
+
+            for (String typed : List.of("\ufeffa\r", " a", "\u00a0a/\u00a0", "\ufeff\ta\u202f")) {
+                assertEquals(List.of("a/"), mounts(user, typed));
+            }
+            assertEquals(List.of("a/", "b/"), mounts(user, "\ufeffa,\u00a0b\r"));
+            assertEquals(List.of(" b/", "a/"), mounts(user, "\ufeff b,a"));
+            assertEquals(List.of("a/", "b\u00a0/"), mounts(user, "a,b\u00a0"));
+            user.json("reload --mount \ufeff").refused(2, "UNKNOWN_NAME");
+        }
+    }
+
+    private static String correction(String typed, String name) {
+        return String.valueOf(CommandFailure.unknown("mount", typed, List.of(name)).getMessage());
+    }
+
+    @Test
+    void namesThatLookTheSameAreSpelledOut() {
+        assertEquals(
+                "There is no mount a⟨U+00A0⟩b/. Did you mean a b/?",
+                correction("a\u00a0b/", "a b/"));
+        assertEquals(
+                "There is no mount crm/. Did you mean ⟨U+0020⟩crm/?", correction("crm/", " crm/"));
+        assertTrue(correction("\u0441rm/", "crm/").contains("⟨U+0441⟩rm/"));
+        assertTrue(correction("a\u2011b/", "a-b/").contains("a⟨U+2011⟩b/"));
+        assertTrue(correction("bu\u0308ro/", "büro/").contains("bu⟨U+0308⟩ro/"));
+    }
+
+    @Test
+    void namesThatPlainlyDifferStayAsTheyAre() {
+        assertEquals(
+                "There is no mount büro 1/. Did you mean buro 1/?",
+                correction("büro 1/", "buro 1/"));
+        assertEquals("There is no mount 経理/. Did you mean 管理/?", correction("経理/", "管理/"));
+    }
 }

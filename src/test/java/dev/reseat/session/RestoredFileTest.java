@@ -27,6 +27,7 @@ import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.NextSteps.Offer;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
@@ -37,6 +38,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -339,5 +341,67 @@ class RestoredFileTest {
 
     private static Answer failed(String error) {
         return new Answer.Failed(500, error, List.of(new Answer.Item("crm/", error)));
+    }
+
+    @Test
+    void onAVaultClusterTheWayBackAsksForTheFileOnEveryNode() throws Exception {
+        AdvisedCluster site = restored(1);
+
+        String step = site.recommended().before().getFirst().text();
+
+        assertTrue(step.startsWith("Make sure that every node has the file of docs v1.0.0"), step);
+        assertTrue(back(site).checks().stream().anyMatch(c -> c.text().equals(step)));
+    }
+
+    @Test
+    void openBaoAndASingleServerKeepTheirNames(@TempDir Path folder) throws Exception {
+        AdvisedCluster bao = overwritten(Example.BAO_2_7, 1);
+        bao.cluster.tune(MOUNT, NEW.version());
+        assertTrue(comparison(back(bao)).text().contains("that bao-0, bao-1, bao-2 have the file"));
+
+        try (FailureRig single = sharingFiles(folder, Plans.ROWS)) {
+            single.raft = Optional.of(new Part.Awaited<>());
+            single.nodes(Example.threeNodes().subList(0, 1));
+            assertTrue(
+                    comparison(back(single.session(), "crm/"))
+                            .text()
+                            .contains("that bao-0 has the file"));
+        }
+    }
+
+    private static ManualStep comparison(ReloadPlan plan) {
+        return ManualStep.comparisons(plan).getFirst();
+    }
+
+    @Test
+    void theComparisonTestsForAnExecutableFileAndEndsWithTheSum() throws Exception {
+        assertEquals(
+                List.of(
+                        "test -x \"PLUGIN_DIRECTORY/docs\" || echo \"WARNING: PLUGIN_DIRECTORY/docs is missing or not executable\"",
+                        "echo \"" + OLD.sha256() + "  PLUGIN_DIRECTORY/docs\" | sha256sum -c"),
+                comparison(back(restored(1))).command().lines().toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"checksums did not match,true", "no license,false"})
+    void aRepairAsksForTheStandbysFilesOnlyIfTheFileIsAtFault(
+            String error, boolean asks, @TempDir Path folder) throws Exception {
+        try (FailureRig rig = new FailureRig(folder, Example.VAULT_1_20)) {
+            ReloadRun run =
+                    rig.record(
+                            rig.plan("crm/"),
+                            r -> r.sent(0).answered(0, failed(error)).seen(0, 0, OLD).closed());
+            Session session = rig.session();
+
+            Offer retry =
+                    session.nextSteps(session.series(run), session.read())
+                            .of(Kind.RETRY)
+                            .getFirst();
+
+            assertEquals(
+                    asks,
+                    retry.before().stream().anyMatch(m -> m.text().contains("on every node")),
+                    retry::toString);
+        }
     }
 }

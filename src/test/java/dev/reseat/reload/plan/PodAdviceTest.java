@@ -84,7 +84,10 @@ class PodAdviceTest {
                                                         + pod
                                                         + " -- sha256sum 'PLUGIN_DIRECTORY/FILE'"))
                         .toList(),
-                needs.command().lines().toList());
+                needs.command().lines().skip(3).toList());
+        assertEquals(
+                "kubectl --context 'it'\\''s prod' -n vault exec bao-2 -- test -x 'PLUGIN_DIRECTORY/FILE' || echo 'WARNING: found no executable file in bao-2'",
+                needs.command().lines().toList().get(2));
     }
 
     @Test
@@ -133,5 +136,13 @@ class PodAdviceTest {
         assertTrue(connection.reaches(plan));
         cluster.through(new Tunnel.Kubernetes("restored", "vault", "bao-0"));
         assertFalse(connection.reaches(plan));
+    }
+
+    @Test
+    void aPathStaysTextInEachLine() {
+        String commands =
+                new PodCommands(PODS).checksum(List.of(pod("bao-1")), "/a'; $(reboot)", "");
+
+        assertFalse(commands.replace("'/a'\\''; $(reboot)'", "").contains("reboot"), commands);
     }
 }

@@ -99,4 +99,14 @@ class StandbyFilesTest {
 
         assertTrue(plan.checks().stream().allMatch(c -> c.command().isEmpty()));
     }
+
+    @Test
+    void aCopyWarnsOfAFileThatIsNotExecutableBeforeItsSum() {
+        String command = files("docs_v2").command();
+
+        assertTrue(
+                command.contains(
+                        "{ test -x \"docs_v2.new\" || echo \"WARNING: docs_v2.new is missing or not executable\"; } && echo"),
+                command);
+    }
 }

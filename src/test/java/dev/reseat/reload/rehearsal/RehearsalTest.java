@@ -75,6 +75,7 @@ class RehearsalTest {
     private static final NodeAddress HERE = new NodeAddress("https://bao-0.example.com:8200");
     private static final Answer DONE = new Answer.Done(204, "", "", List.of());
     private static final String WRONG_SUM = "checksums did not match";
+    private static final String NOT_EXECUTABLE = "fork/exec /plugins/docs: permission denied";
     private static final VaultFailure NO_FILE =
             new VaultFailure.Rejected(
                     new FailedRequest("GET", HERE, "/v1/sys"),
@@ -358,6 +359,7 @@ class RehearsalTest {
                         .text()
                         .contains("gone from bao-1, bao-2. The active node wasn’t asked"));
         assertTrue(checks.getFirst().text().contains("Compare the sha256 on each node"));
+        assertTrue(checks.getFirst().text().contains("that the file is executable"));
         assertEquals("", result.left());
     }
 
@@ -572,6 +574,7 @@ class RehearsalTest {
                 CheckedPlans.tuned(BAO_2_7).withNodes(Example.known(Example.threeNodes()));
 
         assertTrue(Rehearsal.risk(bao).orElseThrow().contains("while it initializes"));
+        assertTrue(Rehearsal.risk(bao).orElseThrow().contains("PostgreSQL"));
         assertEquals(
                 Optional.empty(),
                 Rehearsal.risk(bao.withNodes(Example.known(Example.threeNodes().subList(0, 1)))));
@@ -862,5 +865,144 @@ class RehearsalTest {
 
         assertEquals(3, rehearse().stream().filter(CannotTell.class::isInstance).count());
         assertEquals(List.of(), cluster.sends());
+    }
+
+    private static List<String> cures(RehearsalResult result) {
+        return result.trials().stream().flatMap(t -> t.chmod().stream()).toList();
+    }
+
+    private RehearsalResult againAfterAGoodOne() {
+        return run().keeping(Trials.of(plan, _ -> new Starts()).trials());
+    }
+
+    static Stream<Answer> notPermitted() {
+        return Stream.of(
+                failed(NOT_EXECUTABLE),
+                new Answer.Refused(
+                        403,
+                        "error verifying checksum: open /plugins/docs: permission denied",
+                        ""));
+    }
+
+    @ParameterizedTest
+    @MethodSource("notPermitted")
+    void aRunningBuildThatNeedsChmodReplacesAGoodResult(Answer answer) {
+        standbysAnswer(REDIRECT, answer);
+
+        List<Check> checks = TrialText.evidence(plan, againAfterAGoodOne().trials()).checks();
+
+        assertEquals(List.of(Check.Code.START_UNKNOWN), checks.stream().map(Check::code).toList());
+        assertTrue(checks.getFirst().text().contains("On bao-2: chmod 755 /plugins/docs."));
+    }
+
+    @Test
+    void aRunningBuildThatNeedsChmodReplacesNoFailure() {
+        standbysAnswer(REDIRECT, failed(NOT_EXECUTABLE));
+
+        RehearsalResult result = againAfter("exit status 1");
+
+        assertEquals(3, failing(result).size());
+        assertTrue(result.left().contains("chmod 755"), result::left);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"open /etc/docs.key: permission denied", Trials.MISSING, WRONG_SUM})
+    void anyOtherErrorOfTheRunningBuildKeepsAGoodResult(String words) {
+        standbysAnswer(REDIRECT, failed(words));
+
+        assertEquals(Set.of(new Starts()), Set.copyOf(outcomes(againAfterAGoodOne())));
+    }
+
+    @Test
+    void aClosedFolderNeedsChmodToo() {
+        VaultFailure closed =
+                new VaultFailure.Rejected(
+                        new FailedRequest("GET", HERE, "/v1/sys"),
+                        500,
+                        "lstat /plugins/docs: permission denied");
+        cluster.programs((node, version) ->
+                node.equals("bao-2") ? new Part.Unreadable<>(closed) : program(version));
+
+        assertTrue(cures(run()).getFirst().contains("On bao-2: chmod"));
+    }
+
+    @Test
+    void aStandbyThatGotTheMountUnaskedNeedsChmodToo() {
+        standbysAnswer(DONE, DONE);
+        cluster.probes((node, _, _) ->
+                        node.equals("bao-2")
+                                ? new Probe.Down(404, "backend is nil")
+                                : new Probe.Serves())
+                .answers(DONE, DONE, failed(NOT_EXECUTABLE));
+
+        assertTrue(cures(run()).getFirst().contains("On bao-2: chmod"));
+    }
+
+    /// `bao-1` saves the mount by itself, and the active node knows none until it is asked to make one.
+    private void standbySavesTheMount(Answer toUnmount) {
+        standbysAnswer(node -> {
+            if (cluster.sends().getLast().method().equals("DELETE")) {
+                return toUnmount;
+            }
+            return node.equals("bao-1") ? DONE : REDIRECT;
+        });
+        cluster.reads((node, mount, _) ->
+                node.equals("bao-1") || askedToMount().contains("bao-0")
+                        ? new MountReading.Own(configured(), configured().version(), "x_" + mount)
+                        : new MountReading.NoMount());
+    }
+
+    @Test
+    void aMountThatOnlyAStandbyHasSavedIsRemovedThereAtOnce() {
+        standbySavesTheMount(DONE);
+
+        assertEquals(List.of(new Starts(), new Starts(), new Starts()), rehearse());
+        assertEquals(
+                List.of(
+                        "bao-1 POST mounts/x old",
+                        "bao-1 DELETE mounts/x",
+                        "bao-2 POST mounts/x old",
+                        "bao-0 POST mounts/x old"),
+                sent().subList(1, 5));
+        assertTrue(cluster.sends().get(2).forbidsForwarding());
+        assertEquals(List.of(), kept.all());
+    }
+
+    @Test
+    void savingTheMountCountsAsAStartOfTheRunningBuild() {
+        standbySavesTheMount(DONE);
+        cluster.programs((_, version) -> sharedFile(version)).answers(DONE, failed(WRONG_SUM));
+
+        assertEquals(List.of("bao-1", "bao-2"), failing(run()));
+    }
+
+    @Test
+    void aMountThatStaysOnAStandbyIsNamedAndKeepsItsPluginUntilAFailover() {
+        standbySavesTheMount(failed("no database"));
+        Rehearsal later = new Rehearsal(cluster, HERE, clock, kept, journal::begin);
+
+        String left = run().left();
+        later.removeLeftovers();
+
+        assertTrue(
+                left.contains(kept.all().getFirst().name() + "/ from bao-1 (no database)"), left);
+        assertEquals("bao-1 DELETE mounts/x", sent().getLast());
+
+        cluster.reads((_, mount, _) -> new MountReading.Own(Plans.OLD, "", "x_" + mount));
+        later.removeLeftovers();
+
+        assertTrue(sent().contains("bao-0 DELETE mounts/x"), sent()::toString);
+        assertEquals(List.of(), kept.all());
+    }
+
+    @Test
+    void withoutTheActiveNodesAnswerNothingIsUnmountedAtAStandby() {
+        standbysAnswer(DONE, REDIRECT);
+        cluster.reads((_, _, _) -> new MountReading.NotReadable(NO_FILE));
+
+        run();
+
+        assertEquals(List.of("bao-1"), askedToMount());
+        assertFalse(sent().contains("bao-1 DELETE mounts/x"));
     }
 }

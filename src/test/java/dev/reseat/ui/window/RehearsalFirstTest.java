@@ -25,6 +25,7 @@ import dev.reseat.vault.snapshot.ExternalMounts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import javafx.scene.Node;
 import javafx.scene.text.Text;
@@ -158,6 +159,34 @@ class RehearsalFirstTest {
                             plan(setBack("docs-2").withRights(Example.known(Trials.all()))),
                             "#reload-review"));
             assertTrue(blue(plan(setBack("docs")), "#reload-review"));
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyAFileThatNeedsChmodMakesAnotherRehearsalBlue(boolean needsChmod) {
+        Toolkit.run(() -> {
+            SampleWindow window = plan(setBack("docs-2").withRights(Example.known(Trials.all())));
+            Optional<String> cure = needsChmod ? Optional.of("Run chmod.") : Optional.empty();
+            window.runs.rehearsing(
+                    Trials.of(window.plan(), _ -> new CannotTell("it can’t begin", false, cure)));
+            window.press("#reload-rehearse").arrange();
+
+            assertEquals(needsChmod, blue(window, "#reload-rehearse"));
+            assertEquals(!needsChmod, blue(window, "#reload-review"));
+            assertEquals(!needsChmod, window.plan().says(Check.Code.WAY_BACK));
+            assertEquals(needsChmod, says(window, "#reload-rehearsal-0", "Run chmod."));
+            assertFalse(
+                    says(window, "#reload-rehearsal-0", "begin. Run"),
+                    "the cure isn't in the title");
+            assertFalse(window.laidOut().lookup("#reload-review").isDisabled());
+            assertFalse(window.plan().fails());
+
+            window.runs.rehearsing(Trials.of(window.plan(), _ -> new Starts()));
+            window.press("#reload-rehearse").arrange();
+
+            assertTrue(blue(window, "#reload-review"));
+            assertTrue(window.plan().says(Check.Code.WAY_BACK));
         });
     }
 }

@@ -20,6 +20,7 @@ import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -101,6 +102,18 @@ class RehearsalPicturesTest {
                         "still holds the running build",
                         "Reload anyway…"),
                 small(
+                        "rehearsal-needs-chmod",
+                        RehearsalPicturesTest::allowed,
+                        RehearsalPicturesTest::needChmod,
+                        "chmod 755",
+                        "Rehearse again"),
+                picture(
+                        "rehearsal-needs-chmod",
+                        RehearsalPicturesTest::allowed,
+                        RehearsalPicturesTest::needChmod,
+                        "chmod 755",
+                        "Rehearse again"),
+                small(
                         "program-missing",
                         SampleWindow::connected,
                         RehearsalPicturesTest::lackProgram,
@@ -145,6 +158,18 @@ class RehearsalPicturesTest {
 
     private static SampleWindow fail(SampleWindow window) {
         return rehearse(window, n -> n == 4 ? new Missing(Trials.MISSING) : new Starts());
+    }
+
+    private static SampleWindow needChmod(SampleWindow window) {
+        String error = "fork/exec /opt/plugins/corp-sso-0.9.1: permission denied";
+        String why =
+                "a rehearsal begins with v0.9.1, which runs now. That fails on bao-4 ("
+                        + error
+                        + ")";
+        Optional<String> cure =
+                PluginErrorGuide.explain(error, Example.BAO_2_7.product(), List.of("bao-4"))
+                        .map(PluginErrorGuide.Advice::sentences);
+        return rehearse(window, _ -> new CannotTell(why, false, cure));
     }
 
     private static SampleWindow production() {

@@ -1,0 +1,114 @@
+package dev.reseat.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.cli.CommandUser;
+import dev.reseat.cli.PrintedSteps;
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.LivingCluster;
+import dev.reseat.fakes.Plans;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.adviser.NextSteps;
+import dev.reseat.reload.adviser.Recommendation;
+import dev.reseat.reload.state.ReloadRun;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// On Vault, a new image has taken `docs-0/` down, and a move revives it. It can't save then.
+class AfterRevivalTest {
+    private static final String MOUNT = "docs-0/";
+
+    private final AdvisedCluster site = new AdvisedCluster(Example.VAULT_1_20, 1);
+
+    @TempDir private Path folder;
+
+    private ReloadRun revive() throws Exception {
+        site.cluster.handOver();
+        site.cluster.putFile(Plans.NEW);
+        site.cluster.bringBack("bao-0");
+        return site.send(site.planFor(MOUNT, Plans.NEW));
+    }
+
+    private NextSteps afterCheck(ReloadRun ended) {
+        site.pass(Duration.ofMinutes(1));
+        Session session = site.session();
+        ReloadRun run = ended;
+        for (ReloadEvent event : session.checkAgain(ended)) {
+            run = run.after(event);
+        }
+        assertEquals(ended.verdict(), run.verdict());
+        return session.nextSteps(session.series(run), session.read());
+    }
+
+    @Test
+    void theAdviceEndsWithARestart() throws Exception {
+        ReloadRun run = revive();
+        site.cluster.bringBack("bao-0");
+
+        assertEquals(new Recommendation.Nothing(), afterCheck(run).best());
+    }
+
+    @Test
+    void aHealthyNewLeaderIsNotToldToStepDown() throws Exception {
+        ReloadRun run = revive();
+        site.cluster.lead("bao-1");
+
+        assertEquals(new Recommendation.Nothing(), afterCheck(run).best());
+    }
+
+    @Test
+    void aCheckAloneKeepsTheAdvice() throws Exception {
+        assertEquals(NextStep.Kind.STEP_DOWN, afterCheck(revive()).blue().orElseThrow().kind());
+    }
+
+    @Test
+    void thePresentReadingOutweighsAGoodCheck() throws Exception {
+        ReloadRun run = revive();
+        ReloadEvent last = run.newest().orElseThrow();
+        ReloadRun checked =
+                run.after(
+                        new ReloadEvent.CheckedAgain(
+                                last.number() + 1, last.at(), 1, List.of(), List.of(), List.of()));
+        Session session = site.session();
+
+        NextSteps steps = session.nextSteps(session.series(checked), session.read());
+
+        assertEquals(NextStep.Kind.STEP_DOWN, steps.blue().orElseThrow().kind());
+    }
+
+    private PrintedCommand retryOfStatus() {
+        return PrintedCommand.of(
+                        new CommandUser(folder)
+                                .run(host -> PrintedSteps.ofStatus(host, site.session())))
+                .stream()
+                .filter(command -> command.kind().equals("RETRY"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void afterTheStepDownTheRetryOfAFailedInitializationNamesTheMount() throws Exception {
+        site.cluster.with(LivingCluster.Program.FAILS_TO_INITIALIZE, "bao-0");
+        ReloadRun run = revive();
+        site.send(site.plan(site.recommended()));
+
+        PrintedCommand retry = retryOfStatus();
+
+        assertEquals(List.of("reload", "--mount", MOUNT), retry.arguments().subList(0, 3));
+        site.send(site.session().plan(retry.choice(site.session(), List.of(run)).orElseThrow()));
+        assertEquals(List.of(), site.concerns());
+    }
+
+    @Test
+    void withoutARevivalTheRetryNamesTheRun() throws Exception {
+        site.cluster.with(LivingCluster.Program.FAILS_TO_INITIALIZE, "bao-0");
+        site.send(site.planFor(MOUNT, Plans.NEW));
+
+        assertTrue(retryOfStatus().arguments().contains("--retry"));
+    }
+}
