@@ -275,7 +275,9 @@ class CommandErrorsTest {
                 assertEquals(List.of("a/"), mounts(user, typed));
             }
             assertEquals(List.of("a/", "b/"), mounts(user, "\ufeffa,\u00a0b\r"));
-            assertEquals(List.of(" b/", "a/"), mounts(user, "\ufeff b,a"));
+            user.run(List.of("reload", "--dry-run", "--mount", "\ufeff b"))
+                    .ends(3)
+                    .says("Its path starts with a space");
             assertEquals(List.of("a/", "b\u00a0/"), mounts(user, "a,b\u00a0"));
             user.json("reload --mount \ufeff").refused(2, "UNKNOWN_NAME");
         }
