@@ -300,6 +300,8 @@ record NextCommands(
                 switch (offer.step()) {
                     case NextConnectionMove move ->
                             kind == Kind.MOVE ? ofConnections(move.target()) : ofRun(move);
+                    case NextStep step when retriesUnsaved(step) ->
+                            paced(ofMounts(step, steps().recommends(offer)));
                     case NextStep step ->
                             namesRun(step)
                                     ? ofRun(step)
@@ -325,18 +327,18 @@ record NextCommands(
     private boolean namesRun(NextStep step) {
         return List.of(Kind.RETRY, Kind.CONTINUE, Kind.GO_BACK).contains(step.kind())
                 && advice.possible().contains(step)
-                && run().filter(run ->
-                                !ConnectionRules.proposed(step, run) && !retriesUnsaved(step, run))
-                        .isPresent();
+                && run().filter(run -> !ConnectionRules.proposed(step, run)).isPresent();
     }
 
     /// `--retry` may leave out the mounts that couldn't save in its run, because their step is the step-down.
-    private static boolean retriesUnsaved(NextStep step, ReloadRun run) {
+    private boolean retriesUnsaved(NextStep step) {
+        if (step.kind() != Kind.RETRY || !namesRun(step)) {
+            return false;
+        }
+        ReloadRun run = run().orElseThrow();
         Set<MountPath> mounts = Set.copyOf(step.mounts());
-        return step.kind() == Kind.RETRY
-                && run.placedCells()
-                        .anyMatch(p ->
-                                mounts.contains(p.mount().path()) && run.cannotSave(p.place()));
+        return run.placedCells()
+                .anyMatch(p -> mounts.contains(p.mount().path()) && run.cannotSave(p.place()));
     }
 
     private ShellCommand ofRun(FollowUp step) {
