@@ -39,6 +39,9 @@ final class StandbyFiles {
     /// Names that a shell takes literally. Others could be commands.
     private static final Pattern PLAIN = Pattern.compile("\\w[\\w.+-]*");
 
+    /// Names the host in the output of a loop over several.
+    private static final String ON_HOST = " on $(uname -n)";
+
     private final ClusterSnapshot snapshot;
     private final CheckList found;
 
@@ -380,7 +383,7 @@ final class StandbyFiles {
                 "PLUGIN_DIRECTORY/"
                         + folder(row).map(ReleaseFolder::file).orElseGet(() -> file(row));
         return inPods.map(pods -> pods.checksum(addresses(), path, row.build().sha256()))
-                .or(() -> checksum(row, path).map(sum -> executable(path) + "\n" + sum))
+                .or(() -> checksum(row, path).map(sum -> executable(path, path) + "\n" + sum))
                 .orElse("");
     }
 
@@ -416,7 +419,7 @@ final class StandbyFiles {
                 .formatted(
                         hosts,
                         file,
-                        executable(file + ".new"),
+                        executable(file + ".new", file + ON_HOST),
                         checksum(row, file + ".new").map(c -> c + " && ").orElse(""));
     }
 
@@ -431,14 +434,14 @@ final class StandbyFiles {
                 .formatted(
                         hosts,
                         folder.path(),
-                        executable(folder.file()),
+                        executable(folder.file(), folder.file() + ON_HOST),
                         checksum(row, folder.file()).map(c -> " && " + c).orElse(""));
     }
 
     /// Only warns, so that the sum still decides the exit code.
-    private static String executable(String file) {
-        return "test -x \"%1$s\" || echo \"WARNING: %1$s is missing or not executable\""
-                .formatted(file);
+    private static String executable(String file, String shown) {
+        return "test -x \"%s\" || echo \"WARNING: %s is missing or not executable\""
+                .formatted(file, shown);
     }
 
     private static Optional<String> checksum(Plugin row, String file) {

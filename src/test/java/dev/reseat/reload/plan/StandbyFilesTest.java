@@ -106,7 +106,7 @@ class StandbyFilesTest {
 
         assertTrue(
                 command.contains(
-                        "{ test -x \"docs_v2.new\" || echo \"WARNING: docs_v2.new is missing or not executable\"; } && echo"),
+                        "{ test -x \"docs_v2.new\" || echo \"WARNING: docs_v2 on $(uname -n) is missing or not executable\"; } && echo"),
                 command);
     }
 }
