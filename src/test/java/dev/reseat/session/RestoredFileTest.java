@@ -13,6 +13,7 @@ import dev.reseat.fakes.Example;
 import dev.reseat.fakes.LivingCluster;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.RecordedCalls;
+import dev.reseat.fakes.Trials;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice.Pinning;
@@ -26,6 +27,8 @@ import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.NextSteps.Offer;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.Catalog;
@@ -33,6 +36,7 @@ import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.ServerTraits;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -387,21 +391,41 @@ class RestoredFileTest {
     void aRepairAsksForTheStandbysFilesOnlyIfTheFileIsAtFault(
             String error, boolean asks, @TempDir Path folder) throws Exception {
         try (FailureRig rig = new FailureRig(folder, Example.VAULT_1_20)) {
-            ReloadRun run =
-                    rig.record(
-                            rig.plan("crm/"),
-                            r -> r.sent(0).answered(0, failed(error)).seen(0, 0, OLD).closed());
-            Session session = rig.session();
-
-            Offer retry =
-                    session.nextSteps(session.series(run), session.read())
-                            .of(Kind.RETRY)
-                            .getFirst();
+            Offer retry = retryAfter(rig, error);
 
             assertEquals(
                     asks,
                     retry.before().stream().anyMatch(m -> m.text().contains("on every node")),
                     retry::toString);
         }
+    }
+
+    @Test
+    void theCommandsOfARepairCheckTheStandbysPodsToo(@TempDir Path folder) throws Exception {
+        Tunnel.Kubernetes pods = new Tunnel.Kubernetes("prod", "vault", "bao-0");
+        try (FailureRig rig = new FailureRig(folder, Example.VAULT_1_20)) {
+            rig.cluster.through(pods);
+            rig.nodes(
+                    Example.threeNodes().stream()
+                            .map(n ->
+                                    n.routed(
+                                            new NodeAddress(
+                                                    "https://" + pods.hostOf(n.name()) + ":8200"),
+                                            Node.Way.OWN))
+                            .toList());
+
+            String commands = retryAfter(rig, Trials.MISSING).before().getFirst().command();
+
+            assertTrue(commands.contains("exec bao-2 -- sha256sum"), commands);
+        }
+    }
+
+    private static Offer retryAfter(FailureRig rig, String error) throws Exception {
+        ReloadRun run =
+                rig.record(
+                        rig.plan("crm/"),
+                        r -> r.sent(0).answered(0, failed(error)).seen(0, 0, OLD).closed());
+        Session session = rig.session();
+        return session.nextSteps(session.series(run), session.read()).of(Kind.RETRY).getFirst();
     }
 }
