@@ -206,7 +206,8 @@ final class BuildTrial {
             if (requests.savedOnlyAtStandby(answer)) {
                 Answer removal = requests.unmountAt(standby);
                 if (!(removal instanceof Answer.Done)) {
-                    objections.put(standby, new Answer.Lost("it has kept the temporary mount"));
+                    objections.put(
+                            standby, new Answer.Lost("it may have kept the temporary mount"));
                     return objections;
                 }
                 startedFirst.add(standby);

@@ -85,7 +85,7 @@ final class FirstBuildText {
                                 product,
                                 nodes.stream().map(PlannedNode::name).toList(),
                                 nodes.getFirst().asked())));
-        cures.add("Check the new version’s file too, and rehearse again.");
+        cures.add("Check the other version’s file too, and rehearse again.");
         return Optional.of(String.join(" ", cures));
     }
 
