@@ -231,7 +231,7 @@ final class Invocation implements AutoCloseable {
                 .filter(m -> m.isOn(connection.address(), connection.cluster()))
                 .forEach(m ->
                         output.note(
-                                "A rehearsal has left the mount %s. The window and the next command that changes this cluster remove it. If only a standby has it, they wait for the next failover."
+                                "A rehearsal has left the mount %s. The window and the next command that changes this cluster remove it. They must connect to its namespace. If only a standby has it, they wait for the next failover."
                                         .formatted(m.name())));
         return session;
     }

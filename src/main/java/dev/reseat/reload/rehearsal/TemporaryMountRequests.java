@@ -243,7 +243,7 @@ final class TemporaryMountRequests {
         if (leftAtStandby.isPresent()) {
             // Without its plugin, the mount would be down after a failover.
             return Optional.of(
-                    "Reseat couldn’t remove %s from %s. Its plugin stays in the catalog. The active node learns of that mount at the next failover. Connect after that, so that Reseat removes both."
+                    "Reseat couldn’t remove %s from %s. Its plugin stays in the catalog. The active node learns of that mount at the next failover. Then connect the window to this namespace, so that Reseat removes both."
                             .formatted(mount.path(), leftAtStandby.get()));
         }
         MountReading seen = cluster.readMount(active, mount.path());
