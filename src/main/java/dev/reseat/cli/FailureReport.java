@@ -73,7 +73,7 @@ record FailureReport(Invocation call, ClusterOptions where, Connection on, Asses
                 .put("version", failure.tried().version())
                 .put("time", failure.at().toString())
                 .put("run", failure.run())
-                .put("why", failure.shown())
+                .put("why", failure.errorForUser())
                 .put("recent", recent)
                 .put("command", command.text());
         command.arguments().forEach(to.putArray("arguments")::add);

@@ -213,7 +213,7 @@ final class UnreadParts {
                                 .formatted(
                                         mount.path(),
                                         failure.subject(snapshot.namespace()),
-                                        failure.shown());
+                                        failure.errorForUser());
                 found.add(new Gap(Open.FAILED_RELOADS, text, true));
             }
         }

@@ -152,7 +152,8 @@ final class FailureChecks {
                         Comparator.comparing(FailedReload::sign)
                                 // The server stops at the mount that fails, so it never reached
                                 // those that show the old build.
-                                .thenComparing(f -> f.showed().stream().noneMatch(f::tried)))
+                                .thenComparing(
+                                        f -> f.buildsWhileFailed().stream().noneMatch(f::tried)))
                 .map(f -> f.mount().path())
                 .distinct()
                 .toList();
@@ -250,7 +251,7 @@ final class FailureChecks {
                                 !newest.suspected() ? "for" : "possibly for",
                                 Plurals.some(mounts),
                                 Plurals.some(nodes),
-                                newest.shown());
+                                newest.errorForUser());
         Set<FailedReload> notes = Set.copyOf(now.failures().old());
         boolean recent = all.stream().anyMatch(f -> f.recentAt(time) && !notes.contains(f));
         return new Check(

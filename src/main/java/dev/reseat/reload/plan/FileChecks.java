@@ -121,7 +121,7 @@ public final class FileChecks {
                                 Code.NEEDS_NEW_FILE,
                                 row,
                                 lacking,
-                                makeSure(withIdleStandbys(lacking), row)));
+                                makeSure(nodesNeedingFile(lacking), row)));
             }
             catalog.file(row)
                     .filter(mentioned::add)
@@ -238,7 +238,7 @@ public final class FileChecks {
                                     .formatted(
                                             text,
                                             row.build().label(),
-                                            Plurals.some(withIdleStandbys(unseen)))));
+                                            Plurals.some(nodesNeedingFile(unseen)))));
         }
     }
 
@@ -308,7 +308,7 @@ public final class FileChecks {
     }
 
     /// Names the nodes that need a file, for a sentence.
-    private List<String> withIdleStandbys(List<String> starting) {
+    private List<String> nodesNeedingFile(List<String> starting) {
         return hasIdleStandbys(now.snapshot()) ? List.of("every node") : starting;
     }
 

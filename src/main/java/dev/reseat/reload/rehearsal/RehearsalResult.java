@@ -93,11 +93,7 @@ public record RehearsalResult(List<Trial> trials, String left) {
                         "it didn’t start without its environment variables and your mounts’ options, which a rehearsal doesn’t pass on");
 
         public CannotTell(String why) {
-            this(why, false);
-        }
-
-        public CannotTell(String why, boolean fileReplaced) {
-            this(why, fileReplaced, Optional.empty());
+            this(why, false, Optional.empty());
         }
 
         /// Returns the clause as the end of a sentence, and then the cure.

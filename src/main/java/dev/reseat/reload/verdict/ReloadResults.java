@@ -161,7 +161,7 @@ public record ReloadResults(
             boolean same =
                     f.node().name().equals(first.node())
                             && blamed.equals(Set.of(new Started(f.type(), f.plugin(), f.tried())));
-            return same && PluginErrorGuide.wrongSum(f.words()) ? f.showing(error) : f;
+            return same && PluginErrorGuide.wrongSum(f.words()) ? f.withErrorForUser(error) : f;
         });
     }
 
@@ -202,7 +202,9 @@ public record ReloadResults(
         FailedReload failure = failure(run, active, Sign.NAMED, error.words());
         boolean unread = active.cell().seen() == null && active.mount().changes();
         return failure.reportedBy(
-                error.sender(), count, unread ? Set.of(failure.tried()) : failure.showed());
+                error.sender(),
+                count,
+                unread ? Set.of(failure.tried()) : failure.buildsWhileFailed());
     }
 
     private static FailedReload unanswered(ReloadRun run, Placed p) {
@@ -353,7 +355,7 @@ public record ReloadResults(
     /// A restart of the same binary is invisible, so only the error text can show it.
     private static boolean mayHaveStarted(Placed p, FailedReload failure) {
         return p.mount().changes()
-                ? failure.showed().stream().anyMatch(failure::tried)
+                ? failure.buildsWhileFailed().stream().anyMatch(failure::tried)
                 : PluginErrorGuide.mayBePluginsOwn(failure.words());
     }
 
@@ -441,13 +443,13 @@ public record ReloadResults(
                         && run.answer(run.stepOf(p.place())).orElse(null)
                                 instanceof Answer.Failed error
                         && PluginErrorGuide.mayBePluginsOwn(error.words());
-        Set<PluginBuild> showed = new HashSet<>();
+        Set<PluginBuild> buildsWhileFailed = new HashSet<>();
         if (seen != null && !plan.traits().failed(seen)) {
-            showed.add(seen);
+            buildsWhileFailed.add(seen);
         } else if (seen == null) {
             Stream.of(tried, p.cell().before(), p.mount().before())
                     .filter(Objects::nonNull)
-                    .forEach(showed::add);
+                    .forEach(buildsWhileFailed::add);
         }
         String error = sentence(words);
         return new FailedReload(
@@ -457,7 +459,7 @@ public record ReloadResults(
                 p.mount().plugin(),
                 at(run, node),
                 tried,
-                showed,
+                buildsWhileFailed,
                 sign,
                 end(run),
                 error,

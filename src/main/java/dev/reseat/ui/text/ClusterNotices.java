@@ -70,7 +70,7 @@ public final class ClusterNotices {
                         Messages.text(
                                 "notice.failed.about",
                                 newest.when(),
-                                ErrorText.shortened(newest.shown())),
+                                ErrorText.shortened(newest.errorForUser())),
                         Tone.DANGER));
     }
 

@@ -33,7 +33,7 @@ public final class ErrorText {
 
     private static Optional<String> longest(FailedReloads failures, Predicate<String> quoted) {
         return Stream.concat(failures.open(), failures.past().stream())
-                .map(FailedReload::shown)
+                .map(FailedReload::errorForUser)
                 .filter(quoted)
                 .max(Comparator.comparingInt(String::length));
     }

@@ -52,7 +52,7 @@ public record Reasoning(String question, String answer, String quote, List<Reaso
                     question(e),
                     "It failed to start on %s with this error."
                             .formatted(known.get().node().name()),
-                    known.get().shown(),
+                    known.get().errorForUser(),
                     reasons);
         }
         String change = new Conclusion(e).sentence();

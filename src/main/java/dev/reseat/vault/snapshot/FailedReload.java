@@ -25,9 +25,9 @@ import java.util.Set;
 /// @param accessor empty if the server reported none
 /// @param plugin empty for a neighbor, which failed during the reload of other mounts
 /// @param tried the build that should start; without a sha256 if that was unknown
-/// @param showed the builds that the mount may report while it is failed
+/// @param buildsWhileFailed the builds that the mount may report while it is failed
 /// @param words the server's error text, on one line
-/// @param shown the error for the user; rules read `words`
+/// @param errorForUser only for display; rules read `words`
 /// @param run the ID of the run
 /// @param hides true if a standby has answered with an error that it would hide in a cluster-wide reload
 /// @param reports the number of nodes that had reported, if the error is from a report of Vault Enterprise; otherwise 0
@@ -38,11 +38,11 @@ public record FailedReload(
         String plugin,
         At node,
         PluginBuild tried,
-        Set<PluginBuild> showed,
+        Set<PluginBuild> buildsWhileFailed,
         Sign sign,
         Instant at,
         String words,
-        String shown,
+        String errorForUser,
         String run,
         boolean hides,
         int reports) {
@@ -121,7 +121,7 @@ public record FailedReload(
     }
 
     public FailedReload {
-        showed = Set.copyOf(showed);
+        buildsWhileFailed = Set.copyOf(buildsWhileFailed);
     }
 
     /// Returns the same for a node that may have failed alike. That counts only while it runs the build.
@@ -137,7 +137,7 @@ public record FailedReload(
                 Sign.SUSPECTED,
                 at,
                 words,
-                shown,
+                errorForUser,
                 run,
                 false,
                 0);
@@ -156,7 +156,7 @@ public record FailedReload(
                 plugin,
                 node,
                 tried,
-                showed,
+                buildsWhileFailed,
                 Sign.SUSPECTED,
                 at,
                 why,
@@ -181,14 +181,13 @@ public record FailedReload(
                 sign,
                 at,
                 words,
-                shown,
+                errorForUser,
                 run,
                 false,
                 count);
     }
 
-    /// Returns the same with another error for the user.
-    public FailedReload showing(String error) {
+    public FailedReload withErrorForUser(String error) {
         return new FailedReload(
                 mount,
                 connection,
@@ -196,7 +195,7 @@ public record FailedReload(
                 plugin,
                 node,
                 tried,
-                showed,
+                buildsWhileFailed,
                 sign,
                 at,
                 words,
@@ -274,7 +273,7 @@ public record FailedReload(
         return !ofNeighbor()
                 && !ofConnection()
                 && !traits.failed(seen.running())
-                && !showed.contains(seen.running());
+                && !buildsWhileFailed.contains(seen.running());
     }
 
     /// Returns false if the accessor belongs to a later mount at the same path.

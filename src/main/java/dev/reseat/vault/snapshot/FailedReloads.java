@@ -139,7 +139,10 @@ public record FailedReloads(
                         .toList();
         return "%s on %s on %s: %s"
                 .formatted(
-                        what(failures), NodeReports.joined(nodes), newest.when(), newest.shown());
+                        what(failures),
+                        NodeReports.joined(nodes),
+                        newest.when(),
+                        newest.errorForUser());
     }
 
     private static String what(List<FailedReload> failures) {

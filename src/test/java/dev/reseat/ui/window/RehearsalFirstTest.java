@@ -118,7 +118,9 @@ class RehearsalFirstTest {
             window.press("#reload-rehearse").arrange();
             if (rehearsedAgain) {
                 window.runs.rehearsing(
-                        Trials.of(window.plan(), _ -> new CannotTell("the file is gone", true)));
+                        Trials.of(
+                                window.plan(),
+                                _ -> new CannotTell("the file is gone", true, Optional.empty())));
                 window.press("#reload-rehearse").arrange();
             }
             assertEquals(rehearsedAgain, blue(window, "#reload-review"));
