@@ -3,6 +3,7 @@ package dev.reseat.real;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.reseat.fakes.EndedRuns;
 import dev.reseat.fakes.MemoryJournal;
@@ -29,6 +30,7 @@ import dev.reseat.servers.Steering;
 import dev.reseat.session.StartResult;
 import dev.reseat.vault.snapshot.Node;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
@@ -44,6 +46,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @SharedVault
 class FollowTheActiveNodeRealTest {
     private static final PluginFile NEXT = LabPlugins.engine("v1.1.0");
+    private static final int ELECTIONS = 5;
 
     private final RaftCluster cluster;
     private final MemoryJournal journal = new MemoryJournal();
@@ -101,20 +104,44 @@ class FollowTheActiveNodeRealTest {
     @ParameterizedTest
     @CsvSource({"step-down, 1", "seal, 0"})
     void aMountThatTheNextActiveNodeCannotStartIsDown(String lost, int step) {
+        // The same node can win the election after its step-down, which is no failover.
+        for (int election = 0; election < ELECTIONS; election++) {
+            Instant since = RaftCluster.leadsSince(active);
+            ReloadRun run = reloadLosingTheLead(lost, step);
+            if (leaderAfter(since) != active) {
+                assertDeadAtTheNext(run);
+                return;
+            }
+            restore();
+            mount();
+        }
+        fail(active.name() + " has won each election");
+    }
+
+    /// Waits for a node whose lead has begun after that time.
+    private ServerNode leaderAfter(Instant since) {
+        return Await.value(
+                "an election has ended",
+                Await.PATIENCE,
+                () -> {
+                    ServerNode leader = cluster.leading();
+                    return leader != null && RaftCluster.leadsSince(leader).isAfter(since)
+                            ? leader
+                            : null;
+                });
+    }
+
+    private ReloadRun reloadLosingTheLead(String lost, int step) {
         removeFromStandbys();
-
-        ReloadRun run =
-                reload(
-                        progress -> {
-                            if (progress.run().newest().orElse(null)
-                                            instanceof ReloadEvent.Answered a
-                                    && a.step() == step) {
-                                cluster.api(active).put("sys/" + lost, Map.of()).ok();
-                            }
-                        },
-                        _ -> {});
-
-        assertDeadAtTheNext(run);
+        cluster.awaitCatchUp();
+        return reload(
+                progress -> {
+                    if (progress.run().newest().orElse(null) instanceof ReloadEvent.Answered a
+                            && a.step() == step) {
+                        cluster.api(active).put("sys/" + lost, Map.of()).ok();
+                    }
+                },
+                _ -> {});
     }
 
     @Test

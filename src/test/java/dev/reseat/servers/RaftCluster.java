@@ -266,7 +266,7 @@ public final class RaftCluster implements AutoCloseable {
         return activeNow(nodes);
     }
 
-    private static Instant leadsSince(ServerNode node) {
+    public static Instant leadsSince(ServerNode node) {
         String since = node.api().get("sys/leader").body().path("active_time").asString("");
         return since.isEmpty() ? Instant.MIN : OffsetDateTime.parse(since).toInstant();
     }
