@@ -1,10 +1,12 @@
 package dev.reseat.cli;
 
+import dev.reseat.reload.Pace;
 import dev.reseat.reload.RunId;
 import dev.reseat.session.CheckedRun;
 import dev.reseat.session.ExitCode;
 import dev.reseat.session.Session;
 import dev.reseat.vault.address.Tunnel;
+import dev.reseat.vault.snapshot.Assessment;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,36 @@ public final class PrintedSteps {
         Output output = new Output(host, true);
         try (Invocation call = new Invocation(host, output, null)) {
             NextCommands.printAll(call, new ClusterOptions(), session, session.read(), _ -> true);
+            return output.end("reseat-status/1", ExitCode.DONE);
+        }
+    }
+
+    /// Prints the first steps of `status`, as for a move that had a rehearsal and this pace.
+    public static int ofRehearsedMove(CommandEnvironment host, Session session, Pace pace) {
+        Output output = new Output(host, true);
+        try (Invocation call = new Invocation(host, output, null)) {
+            Assessment now = session.read();
+            new NextCommands(
+                            call,
+                            new ApprovalOptions(),
+                            true,
+                            Optional.of(pace),
+                            now,
+                            session.advice(now, true).getFirst(),
+                            false,
+                            Optional.empty(),
+                            (_, _) -> {})
+                    .print(false);
+            return output.end("reseat-status/1", ExitCode.DONE);
+        }
+    }
+
+    /// Prints the failed reloads of `status`.
+    public static int ofFailures(CommandEnvironment host, Session session) {
+        Output output = new Output(host, true);
+        try (Invocation call = new Invocation(host, output, null)) {
+            new FailureReport(call, new ClusterOptions(), session.connection(), session.read())
+                    .print();
             return output.end("reseat-status/1", ExitCode.DONE);
         }
     }

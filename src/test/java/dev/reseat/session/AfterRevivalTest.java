@@ -8,6 +8,7 @@ import dev.reseat.cli.PrintedSteps;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.LivingCluster;
 import dev.reseat.fakes.Plans;
+import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.adviser.NextSteps;
@@ -82,10 +83,12 @@ class AfterRevivalTest {
     }
 
     private PrintedCommand retryOfStatus() {
-        return PrintedCommand.of(
-                        new CommandUser(folder)
-                                .run(host -> PrintedSteps.ofStatus(host, site.session())))
-                .stream()
+        return retryIn(
+                new CommandUser(folder).run(host -> PrintedSteps.ofStatus(host, site.session())));
+    }
+
+    private static PrintedCommand retryIn(CommandUser.Result printed) {
+        return PrintedCommand.of(printed).stream()
                 .filter(command -> command.kind().equals("RETRY"))
                 .findFirst()
                 .orElseThrow();
@@ -102,6 +105,22 @@ class AfterRevivalTest {
         assertEquals(List.of("reload", "--mount", MOUNT), retry.arguments().subList(0, 3));
         site.send(site.session().plan(retry.choice(site.session(), List.of(run)).orElseThrow()));
         assertEquals(List.of(), site.concerns());
+    }
+
+    @Test
+    void theRetryThatNamesTheMountKeepsPaceAndRehearsal() throws Exception {
+        site.cluster.with(LivingCluster.Program.FAILS_TO_INITIALIZE, "bao-0");
+        revive();
+        site.send(site.plan(site.recommended()));
+
+        CommandUser.Result printed =
+                new CommandUser(folder)
+                        .run(host ->
+                                PrintedSteps.ofRehearsedMove(host, site.session(), Pace.TOGETHER));
+        String retry = String.join(" ", retryIn(printed).arguments());
+
+        assertTrue(retry.startsWith("reload --mount " + MOUNT), retry);
+        assertTrue(retry.endsWith(" --rehearse --pace together"), retry);
     }
 
     @Test

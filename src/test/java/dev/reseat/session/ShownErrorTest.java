@@ -1,7 +1,10 @@
 package dev.reseat.session;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.cli.CommandUser;
+import dev.reseat.cli.PrintedSteps;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Pace;
@@ -69,6 +72,19 @@ class ShownErrorTest {
             String sentence = FailedReloads.sentence(List.of(failure));
             assertTrue(sentence.contains(EXITED) && sentence.length() < 500, sentence);
             assertTrue(rig.plan("crm/").failedBefore().getFirst().text().contains(EXITED));
+        }
+    }
+
+    @Test
+    void theDocumentOfStatusHasTheFirstErrorToo() throws Exception {
+        try (FailureRig rig = new FailureRig(folder, Example.VAULT_1_20)) {
+            fail(rig, rig.plan("crm/"), EXITED, new CellRef(0, 0), WRONG_SUM);
+
+            CommandUser.Result status =
+                    new CommandUser(folder)
+                            .run(host -> PrintedSteps.ofFailures(host, rig.session()));
+
+            assertEquals(EXITED, status.json().at("/failedReloads/0/why").asString());
         }
     }
 

@@ -143,6 +143,9 @@ class PodAdviceTest {
         String commands =
                 new PodCommands(PODS).checksum(List.of(pod("bao-1")), "/a'; $(reboot)", "");
 
-        assertFalse(commands.replace("'/a'\\''; $(reboot)'", "").contains("reboot"), commands);
+        String quoted = "'/a'\\''; $(reboot)'";
+        assertEquals(
+                List.of(true, true), commands.lines().map(line -> line.contains(quoted)).toList());
+        assertFalse(commands.replace(quoted, "").contains("reboot"), commands);
     }
 }
