@@ -232,7 +232,8 @@ class StoredByReleasesTest {
         "a0cb0bdc, 127.1.81.11, 5752744a-1ec6-641f-fa14-e837ea2b461b e572608b-0b7b-d920-d9fd-4f842de69ee5",
         "d8f52bcc, 127.0.54.11, 7ab1463a-d427-aca4-a1e2-78b888ab6ac4 a93933b4-8681-5f12-1a32-e3890a6fe676 68d5fda8-6417-0463-bc38-105ca3e84718",
         "4bb2a9c4, 127.0.60.11, d01a18fc-2870-c020-76e7-595aab1fc4cd a1cbabab-260e-b47d-4a66-1f2b1be0679e",
-        "1128d804, 127.0.61.11, 84217395-494e-263c-8e45-cd798eac2ce1 216d71c2-3808-ea1a-82d2-4a9fdfc9aa68"
+        "1128d804, 127.0.61.11, 84217395-494e-263c-8e45-cd798eac2ce1 216d71c2-3808-ea1a-82d2-4a9fdfc9aa68",
+        "c6c36397, 127.0.62.11, f98bcb82-39e5-24ff-932b-dca74a7863fd"
     })
     void connectionsOfRealServersKeepTheirClusterIds(String commit, String last, String ids) {
         assertEquals(
@@ -402,6 +403,7 @@ class StoredByReleasesTest {
     /// name the runs that they continue, go global for a silent standby, join a process, and give database connections a rival.
     /// Those of `4bb2a9c4` have denied, forwarded and excused test reads, and the checks `AWAITS_RESTART` and `ABANDONED_VERSION`.
     /// Those of `1128d804` ask standbys before a rehearsal, go back to a restored file, and repeat the note about a restart.
+    /// Those of `c6c36397` have commands with `test -x`, and none was killed.
     /// Each release has itself ended all killed runs but the last.
     @ParameterizedTest
     @CsvSource({
@@ -413,7 +415,8 @@ class StoredByReleasesTest {
         "a0cb0bdc, 22, 77f17155",
         "d8f52bcc, 19, 8a8bcefd",
         "4bb2a9c4, 18, a1cab92f",
-        "1128d804, 11, 423202b3"
+        "1128d804, 11, 423202b3",
+        "c6c36397, 5, none"
     })
     void runsReadAsTheyDid(String commit, int count, String killed) throws IOException {
         CommandUser user = new CommandUser(written(commit).state());
@@ -505,6 +508,8 @@ class StoredByReleasesTest {
     ///
     /// `1128d804`: On OpenBao, standbys have only stopped rehearsals. On Vault, `payroll/` could neither save nor initialize, while a way
     /// back has cured `records/` and `zones/`.
+    ///
+    /// `c6c36397`: On Vault, `payroll/` couldn't initialize after a step-down.
     @ParameterizedTest
     @CsvSource({
         "edd6dc3c, openbao, 6",
@@ -522,7 +527,8 @@ class StoredByReleasesTest {
         "4bb2a9c4, openbao, 1",
         "4bb2a9c4, vault, 1",
         "1128d804, openbao, 0",
-        "1128d804, vault, 1"
+        "1128d804, vault, 1",
+        "c6c36397, vault, 1"
     })
     void failuresThatStoodStillStand(String commit, String server, int count) throws IOException {
         JsonNode status = status(commit, server);
@@ -550,7 +556,8 @@ class StoredByReleasesTest {
         "d8f52bcc, vault",
         "4bb2a9c4, openbao",
         "4bb2a9c4, vault",
-        "1128d804, vault"
+        "1128d804, vault",
+        "c6c36397, vault"
     })
     void failuresThatStoodAreNotesAfterALateUpgrade(String commit, String server)
             throws IOException {
