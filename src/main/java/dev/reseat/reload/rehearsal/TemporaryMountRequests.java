@@ -40,6 +40,9 @@ final class TemporaryMountRequests {
     /// True if the server has refused the first request, so that nothing has to be removed.
     private boolean unmade;
 
+    /// True once the active node has told a raft index. During a failover, it may tell none.
+    private boolean onRaft;
+
     /// Says where and why the mount is left, if only a standby has it.
     private Optional<String> leftAtStandby = Optional.empty();
 
@@ -119,10 +122,12 @@ final class TemporaryMountRequests {
     }
 
     /// Returns true if a standby has saved the mount unknown to the active node. OpenBao 2.7.2 does that on PostgreSQL storage, in a
-    /// namespace with its own seal.
+    /// namespace with its own seal. On raft, only a node that has become active can save, and the former one may not show that yet.
     boolean savedOnlyAtStandby(Answer answer) {
         return answer instanceof Answer.Done
-                && cluster.readMount(active, mount.path()) instanceof MountReading.NoMount;
+                && !onRaft
+                && cluster.readMount(active, mount.path()) instanceof MountReading.NoMount
+                && applied(active) == 0;
     }
 
     /// Removes such a mount, which would otherwise appear on all nodes at the next failover.
@@ -192,6 +197,7 @@ final class TemporaryMountRequests {
             return Optional.empty();
         }
         long goal = applied(active);
+        onRaft |= goal > 0;
         Duration until = clock.elapsed().plus(LATE);
         for (long own = applied(node.asked()); own > 0 && own < goal; own = applied(node.asked())) {
             if (clock.elapsed().compareTo(until) > 0) {

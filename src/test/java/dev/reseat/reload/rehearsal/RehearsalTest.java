@@ -68,6 +68,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -966,6 +967,34 @@ class RehearsalTest {
                 sent().subList(1, 5));
         assertTrue(cluster.sends().get(2).forbidsForwarding());
         assertEquals(List.of(), kept.all());
+    }
+
+    /// On raft, that standby has become active. The former leader may tell its index only before or after that.
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true"})
+    void aFailoverIsNoSavedQuestion(boolean indexBefore, boolean indexAfter) {
+        standbySavesTheMount(DONE);
+        cluster.raft(_ -> {
+            boolean tells = askedToMount().isEmpty() ? indexBefore : indexAfter;
+            return tells
+                    ? Example.known(new RaftPosition(7, false))
+                    : new Part.Unreadable<>(NO_FILE);
+        });
+
+        run();
+
+        assertEquals(List.of("bao-1"), askedToMount());
+        assertFalse(sent().contains("bao-1 DELETE mounts/x"), sent()::toString);
+    }
+
+    @Test
+    void aSavedQuestionIsAlsoRemovedIfNoIndexCanBeRead() {
+        standbySavesTheMount(DONE);
+        cluster.raft(_ -> new Part.Unreadable<>(NO_FILE));
+
+        run();
+
+        assertEquals("bao-1 DELETE mounts/x", sent().get(2));
     }
 
     @Test
