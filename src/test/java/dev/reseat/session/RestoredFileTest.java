@@ -381,7 +381,7 @@ class RestoredFileTest {
     void theComparisonTestsForAnExecutableFileAndEndsWithTheSum() throws Exception {
         assertEquals(
                 List.of(
-                        "test -x \"PLUGIN_DIRECTORY/docs\" || echo \"WARNING: PLUGIN_DIRECTORY/docs is missing or not executable\"",
+                        "test -x \"PLUGIN_DIRECTORY/docs\" || echo \"WARNING: PLUGIN_DIRECTORY/docs is missing or not executable\";",
                         "echo \"" + OLD.sha256() + "  PLUGIN_DIRECTORY/docs\" | sha256sum -c"),
                 comparison(back(restored(1))).command().lines().toList());
     }

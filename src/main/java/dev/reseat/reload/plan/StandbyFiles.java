@@ -7,6 +7,7 @@ import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RiskKind;
+import dev.reseat.reload.shell.FileCommands;
 import dev.reseat.reload.shell.PodCommands;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.PluginErrorGuide;
@@ -25,6 +26,7 @@ import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.snapshot.Raft;
 import dev.reseat.vault.traits.ServerTraits;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -38,9 +40,6 @@ import java.util.stream.Stream;
 final class StandbyFiles {
     /// Names that a shell takes literally. Others could be commands.
     private static final Pattern PLAIN = Pattern.compile("\\w[\\w.+-]*");
-
-    /// Names the host in the output of a loop over several.
-    private static final String ON_HOST = " on $(uname -n)";
 
     private final ClusterSnapshot snapshot;
     private final CheckList found;
@@ -274,9 +273,11 @@ final class StandbyFiles {
                             Code.SUCCESSOR_NEEDS_FILES,
                             standbys,
                             "The next active node starts all plugins from its own files. Mounts whose file is missing"
-                                    + " there go down. Check first: "
-                                    + Plurals.some(programs.stream().map(Plugin::fullName).toList())
-                                    + ".",
+                                    + " there go down. "
+                                    + firstStep(
+                                            plan,
+                                            programs,
+                                            programs.stream().map(Plugin::fullName).toList()),
                             commands(plan, programs)));
         }
     }
@@ -296,8 +297,8 @@ final class StandbyFiles {
                         .map(p -> "%s (%s)".formatted(p.fullName(), folder(p).orElseThrow().path()))
                         .toList();
         String text =
-                "The next active node needs the whole folder of each signed release. %s Check first: %s."
-                        .formatted(ReleaseFolder.STAKE, Plurals.some(names));
+                "The next active node needs the whole folder of each signed release. %s %s"
+                        .formatted(ReleaseFolder.STAKE, firstStep(plan, signed, names));
         found.warn(
                 RiskKind.CLUSTER_STOPS,
                 new Check(
@@ -335,11 +336,21 @@ final class StandbyFiles {
                             Check.Level.WARNING,
                             Code.SUCCESSOR_OPENS_CONNECTIONS,
                             standbys,
-                            "Database connections stop issuing credentials if the next active node can’t start their plugin, and Reseat won’t notice. Check first: %s.%s"
+                            "Database connections stop issuing credentials if the next active node can’t start their plugin, and Reseat won’t notice. %s%s"
                                     .formatted(
-                                            Plurals.some(names), onlyBuiltins ? "" : whyUnread()),
+                                            firstStep(plan, programs, names),
+                                            onlyBuiltins ? "" : whyUnread()),
                             commands(plan, programs)));
         }
+    }
+
+    /// Says what to do before a step-down, and warns if its commands change files.
+    private String firstStep(ReloadPlan plan, Set<Plugin> programs, Collection<String> names) {
+        if (PodCommands.of(plan).isPresent() || programs.stream().allMatch(this::fromImage)) {
+            return "Check first: %s.".formatted(Plurals.some(names));
+        }
+        return "First make sure that each standby can start %s. The commands copy files there."
+                .formatted(Plurals.some(names));
     }
 
     /// Says why connections are unknown, after a blank. Empty if all were read.
@@ -383,12 +394,11 @@ final class StandbyFiles {
                 "PLUGIN_DIRECTORY/"
                         + folder(row).map(ReleaseFolder::file).orElseGet(() -> file(row));
         return inPods.map(pods -> pods.checksum(addresses(), path, row.build().sha256()))
-                .or(() -> checksum(row, path).map(sum -> executable(path, path) + "\n" + sum))
+                .or(() -> FileCommands.compare(path, row.build()))
                 .orElse("");
     }
 
-    /// Copies to another name first, because a server may start the file meanwhile. Words in capitals are left to the user: no API
-    /// tells them.
+    /// Returns the commands that copy the program of a row. Those for pods only compare it.
     ///
     /// @param nodes empty if they aren't known
     private String command(ReloadPlan plan, Plugin row, List<String> nodes) {
@@ -398,58 +408,8 @@ final class StandbyFiles {
         if (PodCommands.of(plan).isPresent()) {
             return comparison(plan, row);
         }
-        Optional<ReleaseFolder> folder = folder(row);
-        String file = file(row);
-        String hosts =
-                nodes.isEmpty()
-                        ? "SSH_HOSTS_OF_THE_STANDBYS"
-                        : nodes.stream()
-                                .map(n -> "SSH_HOST_OF_" + n.replaceAll("[^\\w.-]+", "_"))
-                                .collect(Collectors.joining(" "));
-        if (folder.isPresent()) {
-            return copyFolder(folder.get(), row, hosts);
-        }
-        return """
-        cd PLUGIN_DIRECTORY
-        for host in %1$s; do
-          scp -p %2$s "$host:PLUGIN_DIRECTORY/%2$s.new" &&
-          ssh "$host" 'cd PLUGIN_DIRECTORY && { %3$s; } && %4$smv %2$s.new %2$s'
-        done\
-        """
-                .formatted(
-                        hosts,
-                        file,
-                        executable(file + ".new", file + ON_HOST),
-                        checksum(row, file + ".new").map(c -> c + " && ").orElse(""));
-    }
-
-    /// Unpacks over a folder that exists, so that it also completes one which has only the program.
-    private static String copyFolder(ReleaseFolder folder, Plugin row, String hosts) {
-        return """
-        cd PLUGIN_DIRECTORY
-        for host in %s; do
-          tar -cf - %s | ssh "$host" 'cd PLUGIN_DIRECTORY && tar -xpf - && { %s; }%s'
-        done\
-        """
-                .formatted(
-                        hosts,
-                        folder.path(),
-                        executable(folder.file(), folder.file() + ON_HOST),
-                        checksum(row, folder.file()).map(c -> " && " + c).orElse(""));
-    }
-
-    /// Only warns, so that the sum still decides the exit code.
-    private static String executable(String file, String shown) {
-        return "test -x \"%s\" || echo \"WARNING: %s is missing or not executable\""
-                .formatted(file, shown);
-    }
-
-    private static Optional<String> checksum(Plugin row, String file) {
-        if (row.build().withoutSum()) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                "echo \"%s  %s\" | sha256sum -c"
-                        .formatted(row.build().sha256().replaceAll("\\W", ""), file));
+        return folder(row)
+                .map(folder -> FileCommands.copyFolder(folder, row.build(), nodes))
+                .orElseGet(() -> FileCommands.copy(file(row), row.build(), nodes));
     }
 }

@@ -36,7 +36,8 @@ public record PodCommands(Tunnel.Kubernetes tunnel) {
         }
         pods.forEach(
                 pod -> lines.add("%s exec %s -- sha256sum %s".formatted(kubectl(), pod, file)));
-        return String.join("\n", lines);
+        // Otherwise the first `echo` would swallow the rest, if a script joins the lines.
+        return String.join(";\n", lines);
     }
 
     /// Makes a pasted request reach a pod: names the forward to open, and uses its port.

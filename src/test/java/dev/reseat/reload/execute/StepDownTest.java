@@ -242,7 +242,9 @@ class StepDownTest {
                         .findFirst()
                         .orElseThrow();
 
-        assertTrue(files.text().endsWith("Check first: docs v2.0.0."), files::text);
+        assertTrue(
+                files.text().endsWith("can start docs v2.0.0. The commands copy files there."),
+                files::text);
         assertTrue(files.command().contains(Plans.NEW.sha256()), files::command);
         assertTrue(
                 stepDown(CheckedPlans.tuned(Example.BAO_2_6)).checks().stream()

@@ -84,9 +84,9 @@ class PodAdviceTest {
                                                         + pod
                                                         + " -- sha256sum 'PLUGIN_DIRECTORY/FILE'"))
                         .toList(),
-                needs.command().lines().skip(3).toList());
+                Stream.of(needs.command().split(";\n", -1)).skip(3).toList());
         assertEquals(
-                "kubectl --context 'it'\\''s prod' -n vault exec bao-2 -- test -x 'PLUGIN_DIRECTORY/FILE' || echo 'WARNING: found no executable file in bao-2'",
+                "kubectl --context 'it'\\''s prod' -n vault exec bao-2 -- test -x 'PLUGIN_DIRECTORY/FILE' || echo 'WARNING: found no executable file in bao-2';",
                 needs.command().lines().toList().get(2));
     }
 

@@ -29,7 +29,7 @@ class StandbyFilesTest {
         return files(NEXT, file);
     }
 
-    private static Check files(Plugin next, String file) {
+    static Check files(Plugin next, String file) {
         Catalog catalog =
                 new Catalog(List.of(Plans.ROWS.getFirst(), next), List.of())
                         .with(Map.of(next, file), Set.of());
@@ -98,15 +98,5 @@ class StandbyFilesTest {
         ReloadPlan plan = Plans.sameBinary(VAULT_1_20, ReloadScope.LOCAL, Pace.CAREFUL, 1);
 
         assertTrue(plan.checks().stream().allMatch(c -> c.command().isEmpty()));
-    }
-
-    @Test
-    void aCopyWarnsOfAFileThatIsNotExecutableBeforeItsSum() {
-        String command = files("docs_v2").command();
-
-        assertTrue(
-                command.contains(
-                        "{ test -x \"docs_v2.new\" || echo \"WARNING: docs_v2 on $(uname -n) is missing or not executable\"; } && echo"),
-                command);
     }
 }

@@ -87,7 +87,7 @@ class CurePicturesTest {
                             w.model.detailsHistory().open(CORP);
                             w.press("#details-heal");
                         },
-                        "Check first"),
+                        "The commands copy files there"),
                 picture(
                         "cure-taken-over",
                         () ->
