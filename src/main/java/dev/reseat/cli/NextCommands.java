@@ -382,6 +382,10 @@ record NextCommands(
                 .limit(afterRun || step.version() != null ? Long.MAX_VALUE : LISTED)
                 .forEach(m -> command.option("--mount", m));
         command.option("--to", step.version());
+        if (isLocalWithoutNodes(step) && run().filter(r -> r.plan().stepsDown()).isPresent()) {
+            // The run's node is the former leader, and so may be the one at the address.
+            return call.withTarget(command);
+        }
         List<PlannedNode> nodes = nodes(step);
         if ((afterRun || (step.kind() == Kind.FINISH_REPAIR && step.allNodes()))
                 && withoutAddressed(nodes).isEmpty()
@@ -444,13 +448,14 @@ record NextCommands(
     /// Names the run's own node for a reload without nodes, because `--scope this-node` alone means the one at the address.
     private List<PlannedNode> nodes(NextStep step) {
         Optional<ReloadPlan> plan = run().map(ReloadRun::plan).filter(p -> !p.followsActive());
-        if (afterRun
-                && plan.isPresent()
-                && step.nodes().isEmpty()
-                && step.scope() == ReloadScope.LOCAL) {
+        if (afterRun && plan.isPresent() && isLocalWithoutNodes(step)) {
             return plan.get().nodes().stream().limit(1).filter(n -> n.unseen() == null).toList();
         }
         return step.namedNodes();
+    }
+
+    private static boolean isLocalWithoutNodes(NextStep step) {
+        return step.nodes().isEmpty() && step.scope() == ReloadScope.LOCAL;
     }
 
     /// A standby without a name can only be reached as the node at the address.
