@@ -27,6 +27,7 @@ import dev.reseat.session.DueReloads;
 import dev.reseat.session.Scope;
 import dev.reseat.session.Session;
 import dev.reseat.text.Plurals;
+import dev.reseat.vault.OtherNodes;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginType;
@@ -201,17 +202,21 @@ record NextCommands(
                     "For " + Plurals.some(advice.mounts().stream().map(MountPath::value).toList()));
         }
         steps().notes().forEach(out::say);
-        all.stream().filter(Next::recommended).forEach(next -> printFirst(next.before(), out));
+        List<String> said = new ArrayList<>();
+        if (afterRun) {
+            said.addAll(RunText.advice(run().orElseThrow(), now.snapshot().catalog().known()));
+        }
+        all.stream()
+                .filter(Next::recommended)
+                .forEach(next -> printFirst(next.before(), said, out));
+        said.addAll(steps().notes());
         for (Next next : all) {
             out.say(
                     next.recommended() ? Tone.STRONG : Tone.PLAIN,
                     lead(next, all) + next.purpose() + ":");
-            next.before().stream()
-                    .filter(act -> !next.recommended() && act.kind() == ManualStep.Kind.CHECK_FILES)
-                    .forEach(act -> {
-                        out.say("  First: " + act.text());
-                        act.command().lines().forEach(line -> out.say("    " + line));
-                    });
+            if (!next.recommended()) {
+                printChecks(next.before(), said, out);
+            }
             out.say("  " + next.command().text());
             if (next.overrides()) {
                 out.say(
@@ -279,18 +284,34 @@ record NextCommands(
     }
 
     /// Leaves out the advice that stands below the server's message already.
-    private void printFirst(List<ManualStep> acts, Output out) {
-        List<String> said =
-                afterRun
-                        ? RunText.advice(run().orElseThrow(), now.snapshot().catalog().known())
-                        : List.of();
-        List<ManualStep> open = acts.stream().filter(a -> !said.contains(a.text())).toList();
+    ///
+    /// @param said the advice so far, to which this adds
+    private void printFirst(List<ManualStep> acts, List<String> said, Output out) {
+        List<ManualStep> open =
+                acts.stream().filter(a -> said.stream().noneMatch(a.text()::endsWith)).toList();
+        open.forEach(act -> said.add(act.text()));
         if (!open.isEmpty()) {
             out.say(Tone.STRONG, "First, outside Reseat:");
         }
         for (int i = 0; i < open.size(); i++) {
             out.say("  %d. %s".formatted(i + 1, open.get(i).text()));
             command(open.get(i)).lines().forEach(line -> out.say("     " + line));
+        }
+    }
+
+    /// Prints the checks before a step that is only offered. Its cure is one, unless the other nodes were mentioned already.
+    ///
+    /// @param said the advice so far, to which this adds
+    private static void printChecks(List<ManualStep> acts, List<String> said, Output out) {
+        for (ManualStep act : acts) {
+            boolean addsNodes =
+                    OtherNodes.mentionedIn(act.text())
+                            && said.stream().noneMatch(OtherNodes::mentionedIn);
+            if (addsNodes || act.kind() == ManualStep.Kind.CHECK_FILES) {
+                said.add(act.text());
+                out.say("  First: " + act.text());
+                act.command().lines().forEach(line -> out.say("    " + line));
+            }
         }
     }
 

@@ -18,6 +18,7 @@ import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.reload.verdict.SharedCause;
 import dev.reseat.text.OneLine;
 import dev.reseat.text.Plurals;
+import dev.reseat.vault.OtherNodes;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.Catalog;
@@ -120,6 +121,7 @@ final class RunText {
     /// Quotes and explains the errors of a run.
     static void printMessages(ReloadRun run, Optional<Catalog> catalog, Output out) {
         Set<String> said = new HashSet<>();
+        OtherNodes others = new OtherNodes();
         messages(run).entrySet().stream()
                 .limit(QUOTED)
                 .forEach(message -> {
@@ -134,6 +136,7 @@ final class RunText {
                                     + error);
                     advice(run, catalog, message)
                             .filter(said::add)
+                            .map(advice -> others.once(message.getKey(), advice))
                             .ifPresent(advice -> out.say("    " + advice));
                 });
     }

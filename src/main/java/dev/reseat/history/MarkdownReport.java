@@ -427,7 +427,7 @@ final class MarkdownReport {
                                 old ? List.of() : sources.of(failure.words(), at),
                                 plan.nodes().getFirst().asked(),
                                 failure.file())
-                        .map(PluginErrorGuide.Advice::sentences)
+                        .map(PluginErrorGuide.Advice::forReport)
                         .map(advice ->
                                 old
                                         ? advice

@@ -48,8 +48,14 @@ public final class PluginErrorGuide {
     ///
     /// @param cause one sentence
     /// @param cure one sentence; names a command where one helps
-    public record Advice(String cause, String cure) {
+    /// @param checksOthers true if other nodes may have the cause too, and the cure doesn't cover them
+    public record Advice(String cause, String cure, boolean checksOthers) {
         public String sentences() {
+            return checksOthers ? OtherNodes.addTo(forReport()) : forReport();
+        }
+
+        /// Leaves out the other nodes, because a report that is saved again must equal the one in the ticket.
+        public String forReport() {
             return cause + " " + cure;
         }
     }
@@ -59,22 +65,39 @@ public final class PluginErrorGuide {
     /// @param cure `{path}` stands for the path of the plugin's program, `{cli}` for the server's own program, `{uid}` for its user, `{pods}` for
     ///     how to change a file in Kubernetes, `{again}` for repeating the request
     /// @param after the requests for which it holds
-    private record Known(Pattern text, String cause, String cure, Set<Request> after, Fault fault) {
+    /// @param perNode true by default, because most causes can lie on a machine
+    private record Known(
+            Pattern text,
+            String cause,
+            String cure,
+            Set<Request> after,
+            Fault fault,
+            boolean perNode) {
         Known(String text, String cause, String cure) {
             this(
                     Pattern.compile(text.replace("<file>", FILE), Pattern.CASE_INSENSITIVE),
                     cause,
                     cure,
                     Set.of(Request.RELOAD, Request.REGISTRATION, Request.REHEARSAL),
-                    Fault.OTHER);
+                    Fault.OTHER,
+                    true);
         }
 
         Known only(Request... requests) {
-            return new Known(text, cause, cure, Set.of(requests), fault);
+            return new Known(text, cause, cure, Set.of(requests), fault, perNode);
         }
 
         Known is(Fault kind) {
-            return new Known(text, cause, cure, after, kind);
+            return new Known(text, cause, cure, after, kind, perNode);
+        }
+
+        /// Marks a cause that lies in the build, the catalog or the request, or a cure that names all nodes itself.
+        Known clusterWide() {
+            return new Known(text, cause, cure, after, fault, false);
+        }
+
+        boolean checksOthers(boolean inPod) {
+            return perNode && !(inPod && cure.contains("{pods}"));
         }
     }
 
@@ -130,18 +153,21 @@ public final class PluginErrorGuide {
                                     "route entry (or namespace )?is tainted",
                                     "Somebody began to disable or move this mount, and that hasn’t finished. No reload cures it.",
                                     "The server’s log says what stopped it. Fix that, then repeat that disable or move. A disable deletes the mount’s data.")
+                            .clusterWide()
                             .only(Request.values()),
                     // seen on OpenBao 2.7.2
                     new Known(
                                     REDIRECTED,
                                     "Most often, the plugin writes as it starts, which a standby can’t.",
                                     "Reload the active node first. If that was done, use a build that doesn’t write on standbys. Until then, a restart of {node} brings the mount back, but uninitialized.")
+                            .clusterWide()
                             .is(Fault.PLUGINS_OWN),
                     // seen on OpenBao 2.7.2
                     new Known(
                                     HOLDS_RUNNING_BUILD,
                                     "Both versions share one file, which still holds the running build there.",
                                     "Replace it, and compare its sha256 on each node.{pods}")
+                            .clusterWide()
                             .is(Fault.OTHER_SUM),
                     // signal(7)
                     new Known(
@@ -165,6 +191,7 @@ public final class PluginErrorGuide {
                                     "wrapping token.*cannot write to readonly storage",
                                     "This build has an old plugin SDK, which can’t start on a standby.",
                                     "Move to a newer build of the plugin, which can.")
+                            .clusterWide()
                             .is(Fault.OLD_SDK),
                     // hashicorp/vault#14129, sethvargo/vault-secrets-gen#39
                     new Known(
@@ -287,24 +314,28 @@ public final class PluginErrorGuide {
                                     + " signs in somewhere first. Start {path} by hand on {node} and see."),
                     // hashicorp/go-plugin, client.go
                     new Known(
-                            "incompatible (core )?API version with plugin",
-                            "The program speaks another version of the plugin protocol than this server.",
-                            "Install a release of the plugin that is made for this version of the server."),
+                                    "incompatible (core )?API version with plugin",
+                                    "The program speaks another version of the plugin protocol than this server.",
+                                    "Install a release of the plugin that is made for this version of the server.")
+                            .clusterWide(),
                     // seen on Vault 2.0.1
                     new Known(
-                            "reported version \\(\\d\\S*\\) did not match",
-                            "The program reports its version without the v, which the server adds to every version that is registered.",
-                            "It must be built to report the version with the v."),
+                                    "reported version \\(\\d\\S*\\) did not match",
+                                    "The program reports its version without the v, which the server adds to every version that is registered.",
+                                    "It must be built to report the version with the v.")
+                            .clusterWide(),
                     // hashicorp/vault, vault/plugincatalog/plugin_catalog.go
                     new Known(
-                            "plugin version mismatch|reported version \\(\\S+\\) did not match",
-                            "The program reports another version than the registered one.",
-                            "Register it with the version that it reports."),
+                                    "plugin version mismatch|reported version \\(\\S+\\) did not match",
+                                    "The program reports another version than the registered one.",
+                                    "Register it with the version that it reports.")
+                            .clusterWide(),
                     // the Go runtime
                     new Known(
                                     "panic: |segmentation fault|SIGSEGV",
                                     "The program crashed, which is a fault of the plugin.",
                                     "Use another build, and send the server’s log to the plugin’s authors.")
+                            .clusterWide()
                             .is(Fault.ENDED),
                     // hashicorp/vault#3483, sethvargo/vault-secrets-gen#39
                     new Known(
@@ -315,19 +346,22 @@ public final class PluginErrorGuide {
                             .is(Fault.ENDED),
                     // hashicorp/vault, builtin/plugin/backend.go
                     new Known(
-                            "mismatch on mounted backend and plugin backend|unknown service",
-                            "This version isn’t the kind of plugin that was mounted.",
-                            "Check that {path} is the right plugin. One of another kind needs a mount of its own."),
+                                    "mismatch on mounted backend and plugin backend|unknown service",
+                                    "This version isn’t the kind of plugin that was mounted.",
+                                    "Check that {path} is the right plugin. One of another kind needs a mount of its own.")
+                            .clusterWide(),
                     // hashicorp/vault, vault/mount.go
                     new Known(
-                            "nil backend of type",
-                            "The program started, but offered no plugin.",
-                            "Compare the sha256sum of {path} with the release that you meant to install."),
+                                    "nil backend of type",
+                                    "The program started, but offered no plugin.",
+                                    "Compare the sha256sum of {path} with the release that you meant to install.")
+                            .clusterWide(),
                     // hashicorp/vault, vault/plugin_catalog.go
                     new Known(
                                     "plugin connection not found for client",
                                     "The process that several mounts share ended just then.",
                                     "Reload the mount again.")
+                            .clusterWide()
                             .only(Request.RELOAD),
                     // hashicorp/vault, vault/plugin_catalog.go
                     new Known(
@@ -340,12 +374,14 @@ public final class PluginErrorGuide {
                                             + "|unknown backend type",
                                     "{build} isn’t registered.",
                                     "Register it ({cli} plugin register), or reload the mount with a version that the catalog has.")
+                            .clusterWide()
                             .is(Fault.UNREGISTERED),
                     // hashicorp/vault#23159; seen on OpenBao 2.6.2
                     new Known(
                                     "cannot write to storage during setup",
                                     "The plugin can’t save anything, usually because it was down when this node became active.",
                                     "Let another node lead: step the active one down. If there is no other, restart the server.")
+                            .clusterWide()
                             .is(Fault.CANNOT_SAVE)
                             .only(Request.RELOAD),
                     // seen on OpenBao 2.7.2
@@ -358,6 +394,7 @@ public final class PluginErrorGuide {
                                     "node is not the leader",
                                     "The node lost its lead during the reload.",
                                     "Check again: what the node that leads now runs is what counts.")
+                            .clusterWide()
                             .only(Request.RELOAD)
                             .is(Fault.LEAD_LOST),
                     // seen on OpenBao 2.7.2; jfrog/vault-plugin-secrets-artifactory#220; net/rpc,
@@ -403,6 +440,7 @@ public final class PluginErrorGuide {
                                     "context canceled",
                                     "The plugin’s start was canceled, usually because the connection was cut.",
                                     "Reload the mount again.")
+                            .clusterWide()
                             .only(Request.RELOAD));
 
     private PluginErrorGuide() {}
@@ -568,7 +606,8 @@ public final class PluginErrorGuide {
                                         .replace("{again}", request.verb)
                                         .replace("{uid}", user)
                                         .replace("{path}", path)
-                                        .replace("{cli}", product.program())));
+                                        .replace("{cli}", product.program()),
+                                k.checksOthers(inPod)));
     }
 
     /// Several nodes become *each of* them, so that the verbs fit.

@@ -18,7 +18,11 @@ public final class PrintedSteps {
 
     /// Prints the steps of `status`, for a session that a test has opened.
     public static int ofStatus(CommandEnvironment host, Session session) {
-        Output output = new Output(host, true);
+        return ofStatus(host, session, true);
+    }
+
+    public static int ofStatus(CommandEnvironment host, Session session, boolean json) {
+        Output output = new Output(host, json);
         try (Invocation call = new Invocation(host, output, null)) {
             NextCommands.printAll(call, new ClusterOptions(), session, session.read(), _ -> true);
             return output.end("reseat-status/1", ExitCode.DONE);
@@ -62,6 +66,17 @@ public final class PrintedSteps {
             output.document().putArray("next");
             NextCommands.of(call, new ClusterOptions(), new ApprovalOptions(), session, after)
                     .print(CheckedRun.done(after.run()));
+            return output.end(ReportSaver.FORMAT, ExitCode.DONE);
+        }
+    }
+
+    /// Prints a run and its steps as text.
+    public static int asText(CommandEnvironment host, Session session, CheckedRun after) {
+        Output output = new Output(host, false);
+        try (Invocation call = new Invocation(host, output, null)) {
+            RunText.print(after.run(), true, after.now().snapshot().catalog().known(), output);
+            NextCommands.of(call, new ClusterOptions(), new ApprovalOptions(), session, after)
+                    .print(false);
             return output.end(ReportSaver.FORMAT, ExitCode.DONE);
         }
     }

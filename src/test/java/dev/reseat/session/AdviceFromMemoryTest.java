@@ -99,7 +99,9 @@ class AdviceFromMemoryTest {
 
         assertEquals(List.of(new MountPath("crm/")), recommended(run).mounts());
         assertEquals(
-                "Fix what made the start of crm/ fail on bao-0: " + FailureRig.CAUSE + ".",
+                "Fix what made the start of crm/ fail on bao-0: "
+                        + FailureRig.CAUSE
+                        + ". If there are other nodes, check them for the same cause.",
                 next(run).recommended().orElseThrow().before().getFirst().text());
     }
 

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.cli.CommandUser;
+import dev.reseat.cli.PrintedSteps;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.RecordedCalls;
@@ -47,6 +49,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The pin of a database plugin has moved, and `payroll` can't connect with the new version. `billing` still runs the old one.
 class FailedConnectionTest {
@@ -430,5 +434,38 @@ class FailedConnectionTest {
         pinned(OLD);
 
         assertFalse(Repair.retryKeepsSettings(failure, rig.session().read()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CANNOT_START, fork/exec /p/pg: permission denied, 1",
+        "CANNOT_START, no license, 1",
+        "CANNOT_CONNECT, no wallet, 1",
+        "CANNOT_START, plugin not found in the catalog, 0"
+    })
+    void aCureAsksOnceForTheOtherNodesIfItsCauseCanLieThere(State state, String error, int times)
+            throws JournalException {
+        ReloadRun run =
+                rig.record(
+                        rig.plan(ENGINE.value()),
+                        r ->
+                                checked(
+                                                r.sent(0).done(0).seen(0, 0, Example.builtin()),
+                                                state,
+                                                error)
+                                        .closed());
+        Session session = rig.session();
+        CheckedRun after = new CheckedRun(session.series(run), List.of(), session.read());
+
+        String printed =
+                new CommandUser(folder)
+                        .run(host -> PrintedSteps.asText(host, session, after))
+                        .out();
+
+        assertEquals(
+                times,
+                printed.lines().filter(line -> line.contains("other nodes")).count(),
+                printed);
+        assertEquals(times > 0, after.advice(session).steps().toString().contains("other nodes"));
     }
 }

@@ -386,20 +386,6 @@ class RestoredFileTest {
                 comparison(back(restored(1))).command().lines().toList());
     }
 
-    @ParameterizedTest
-    @CsvSource({"checksums did not match,true", "no license,false"})
-    void aRepairAsksForTheStandbysFilesOnlyIfTheFileIsAtFault(
-            String error, boolean asks, @TempDir Path folder) throws Exception {
-        try (FailureRig rig = new FailureRig(folder, Example.VAULT_1_20)) {
-            Offer retry = retryAfter(rig, error);
-
-            assertEquals(
-                    asks,
-                    retry.before().stream().anyMatch(m -> m.text().contains("on every node")),
-                    retry::toString);
-        }
-    }
-
     @Test
     void theCommandsOfARepairCheckTheStandbysPodsToo(@TempDir Path folder) throws Exception {
         Tunnel.Kubernetes pods = new Tunnel.Kubernetes("prod", "vault", "bao-0");

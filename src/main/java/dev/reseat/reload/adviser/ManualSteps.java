@@ -8,6 +8,7 @@ import dev.reseat.reload.plan.ExpectedNodes;
 import dev.reseat.reload.plan.FileChecks;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.text.Plurals;
+import dev.reseat.vault.OtherNodes;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Part;
@@ -390,29 +391,13 @@ record ManualSteps(Situation s) {
                         explain(error, List.copyOf(alike), mount)
                                 .map(PluginErrorGuide.Advice::sentences)
                                 .orElse(
-                                        "Remove what has made %s fail. The server log may say more."
-                                                .formatted(mount.mount().path()));
-                return Optional.of(
-                        new ManualStep(
-                                Kind.REMOVE_CAUSE,
-                                withIdleStandbys(text, error, s.now().snapshot())));
+                                        OtherNodes.addTo(
+                                                "Remove what has made %s fail. The server log may say more."
+                                                        .formatted(mount.mount().path())));
+                return Optional.of(new ManualStep(Kind.REMOVE_CAUSE, text));
             }
         }
         return Optional.empty();
-    }
-
-    /// Asks for a wrong or missing file on the standbys that run no plugins, because no error ever names them.
-    static Optional<String> onIdleStandbys(String error, ClusterSnapshot now) {
-        if (!PluginErrorGuide.needsRegisteredFile(error) || !FileChecks.hasIdleStandbys(now)) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                "Check that file on every node, because a standby needs it when it becomes active.");
-    }
-
-    /// Appends that sentence to the cure of an error.
-    static String withIdleStandbys(String cure, String error, ClusterSnapshot now) {
-        return cure + onIdleStandbys(error, now).map(" "::concat).orElse("");
     }
 
     private Optional<PluginErrorGuide.Advice> explain(

@@ -7,6 +7,7 @@ import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.plan.ExpectedNodes;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.text.Plurals;
+import dev.reseat.vault.OtherNodes;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.NodeRole;
@@ -108,8 +109,9 @@ record Outage(List<String> stopped, boolean leaderless, boolean blamed, List<Str
         return List.of(
                 new ManualStep(
                         ManualStep.Kind.REMOVE_CAUSE,
-                        "Look for a panic in the server log of %s: a standby crashes at a write to a mount that is down there. Fix what keeps the plugin from starting."
-                                .formatted(nodes)),
+                        OtherNodes.addTo(
+                                "Look for a panic in the server log of %s: a standby crashes at a write to a mount that is down there. Fix what keeps the plugin from starting."
+                                        .formatted(nodes))),
                 new ManualStep(
                                 ManualStep.Kind.RESTART_SERVER,
                                 "Start and unseal %s. %s".formatted(nodes, wayOut(mounts)))

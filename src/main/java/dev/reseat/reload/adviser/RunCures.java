@@ -15,6 +15,7 @@ import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ErrorSources;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.text.Plurals;
+import dev.reseat.vault.OtherNodes;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.PluginErrorGuide.Advice;
 import dev.reseat.vault.address.Namespace;
@@ -70,23 +71,17 @@ final class RunCures {
         List<String> at = down.stream().map(AtNode::node).distinct().toList();
         String nodes = named(at);
         if (worst.state() == ConnectionResult.State.CANNOT_CONNECT) {
-            return new ManualStep(
-                    Kind.REMOVE_CAUSE,
+            return withOtherNodes(
                     "%s starts, but can’t connect. Check that the database is up, and read the server’s message."
                             .formatted(worst.program()));
         }
         String advice =
                 PluginErrorGuide.explain(worst.words(), plan.traits().product(), at)
                         .map(Advice::sentences)
-                        .orElse(lookInLog(nodes));
+                        .orElse(OtherNodes.addTo(lookInLog(nodes)));
         return new ManualStep(
                 Kind.REMOVE_CAUSE,
-                "%s can’t start %s. %s"
-                        .formatted(
-                                nodes,
-                                worst.program(),
-                                ManualSteps.withIdleStandbys(
-                                        advice, worst.words(), now.snapshot())));
+                "%s can’t start %s. %s".formatted(nodes, worst.program(), advice));
     }
 
     /// Names what has failed at the start of mounts that respond all the same.
@@ -94,8 +89,7 @@ final class RunCures {
         List<String> mounts = halfStarted.stream().map(f -> f.subject(home)).distinct().toList();
         List<String> nodes = halfStarted.stream().map(f -> f.node().name()).distinct().toList();
         String error = halfStarted.getFirst().words();
-        return new ManualStep(
-                Kind.REMOVE_CAUSE,
+        return withOtherNodes(
                 "Fix what made the start of %s fail on %s: %s"
                         .formatted(Plurals.some(mounts), named(nodes), error));
     }
@@ -131,8 +125,7 @@ final class RunCures {
     ManualStep before(NextStep repair, ProgramFiles files) {
         List<String> nodes = nodesToRepair(repair);
         if (failures.hangs()) {
-            return new ManualStep(
-                    Kind.REMOVE_CAUSE,
+            return withOtherNodes(
                     "Look in the server log of %s for what the plugin waits for."
                             .formatted(named(nodes)));
         }
@@ -150,12 +143,10 @@ final class RunCures {
                 messages.stream().flatMap(w -> explain(w, nodes, file).stream()).findFirst();
         if (!usual && advice.isEmpty()) {
             if (failures.loggedCause().isPresent()) {
-                return new ManualStep(
-                        Kind.REMOVE_CAUSE,
+                return withOtherNodes(
                         "Fix the cause that the log of %s names.".formatted(named(nodes)));
             }
-            return new ManualStep(
-                    Kind.REMOVE_CAUSE,
+            return withOtherNodes(
                     messages.isEmpty()
                             ? lookInLog(named(nodes))
                             : "Fix this cause on %s. The server log may say more."
@@ -200,21 +191,23 @@ final class RunCures {
                                         names, named(nodes), file.map(f -> " as " + f).orElse(""))
                         : "Copy the %s programs to the plugin directory of %s. If they are there, read the server log."
                                 .formatted(names, named(nodes));
+        String likeliest =
+                file.flatMap(ReleaseFolder::in)
+                        .map(folder ->
+                                "%s may lack %s. %s"
+                                        .formatted(named(nodes), names, folder.cure(named(nodes))))
+                        .orElse(copy);
         return new ManualStep(
                 Kind.REMOVE_CAUSE,
-                advice.map(Advice::sentences)
-                        .or(() ->
-                                file.flatMap(ReleaseFolder::in)
-                                        .map(folder ->
-                                                "%s may lack %s. %s"
-                                                        .formatted(
-                                                                named(nodes),
-                                                                names,
-                                                                folder.cure(named(nodes)))))
-                        .orElse(copy),
+                advice.map(Advice::sentences).orElse(OtherNodes.addTo(likeliest)),
                 lacks ? nodes : List.of(),
                 needsSum && programs.size() == 1 ? wanted : Optional.empty(),
                 "");
+    }
+
+    /// Creates the step for an unknown cause, which may lie on each machine.
+    private static ManualStep withOtherNodes(String cure) {
+        return new ManualStep(Kind.REMOVE_CAUSE, OtherNodes.addTo(cure));
     }
 
     /// Lists the nodes of the run, and the standbys that run no plugins. May name one twice.
@@ -242,10 +235,7 @@ final class RunCures {
                         .filter(repaired::contains)
                         .toList();
         if (nodes.isEmpty()) {
-            return failures.causes().stream()
-                    .findFirst()
-                    .flatMap(cause -> ManualSteps.onIdleStandbys(cause, now.snapshot()))
-                    .map(text -> new ManualStep(Kind.CHECK_FILES, text));
+            return Optional.empty();
         }
         String text =
                 "Check that file on %s too. The plugin hasn’t started there either, and only the server log tells why."

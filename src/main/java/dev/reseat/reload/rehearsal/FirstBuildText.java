@@ -2,6 +2,7 @@ package dev.reseat.reload.rehearsal;
 
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.text.OneLine;
+import dev.reseat.vault.OtherNodes;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.PluginBuild;
@@ -78,13 +79,12 @@ final class FirstBuildText {
             return Optional.empty();
         }
         List<String> cures = new ArrayList<>();
-        denied.forEach((words, nodes) ->
-                cures.add(
-                        TrialText.explained(
-                                words,
-                                product,
-                                nodes.stream().map(PlannedNode::name).toList(),
-                                nodes.getFirst().asked())));
+        OtherNodes others = new OtherNodes();
+        denied.forEach((words, nodes) -> {
+            List<String> names = nodes.stream().map(PlannedNode::name).toList();
+            String cure = TrialText.explained(words, product, names, nodes.getFirst().asked());
+            cures.add(others.once(words, cure));
+        });
         cures.add("Check the other version’s file too, and rehearse again.");
         return Optional.of(String.join(" ", cures));
     }

@@ -15,6 +15,7 @@ import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
 import dev.reseat.text.OneLine;
 import dev.reseat.text.Plurals;
+import dev.reseat.vault.OtherNodes;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Probe;
@@ -185,11 +186,13 @@ public final class TrialText {
                         : traits.afterFailure() == AfterFailure.STAYS_DEAD
                                 ? ", so a reload would take its mounts down there. "
                                 : ". ";
+        OtherNodes others = new OtherNodes();
         fails.values()
                 .forEach(at -> {
                     Trial first = at.getFirst();
                     List<String> nodes = at.stream().map(t -> t.node().name()).toList();
-                    String why = cause((Fails) first.outcome(), nodes, first, traits);
+                    Fails failure = (Fails) first.outcome();
+                    String why = others.once(failure.words(), cause(failure, nodes, first, traits));
                     String text =
                             build
                                     + " doesn’t start on "
@@ -279,18 +282,16 @@ public final class TrialText {
     public static String explained(
             String words, Product product, List<String> nodes, NodeAddress node) {
         String quoted = shortened(words);
+        String says = "The server says: " + quoted + (quoted.matches(".*[.!?…]") ? "" : ".");
+        String caveat = aboutFile(words) ? "" : NO_ENVIRONMENT;
         return PluginErrorGuide.explain(
-                                words,
-                                product,
-                                nodes,
-                                node,
-                                Optional.empty(),
-                                PluginErrorGuide.Request.REHEARSAL)
-                        .map(PluginErrorGuide.Advice::sentences)
-                        .orElse(
-                                "The server says: "
-                                        + quoted
-                                        + (quoted.matches(".*[.!?…]") ? "" : "."))
-                + (aboutFile(words) ? "" : NO_ENVIRONMENT);
+                        words,
+                        product,
+                        nodes,
+                        node,
+                        Optional.empty(),
+                        PluginErrorGuide.Request.REHEARSAL)
+                .map(advice -> advice.sentences() + caveat)
+                .orElse(OtherNodes.addTo(says + caveat));
     }
 }

@@ -128,7 +128,11 @@ class CatalogChangeTest {
 
         assertEquals("docs v2.0.0 wasn’t registered: " + words + ".", verdict.sentence());
         assertTrue(verdict.beside().startsWith("The active node checks"), verdict.beside());
-        assertTrue(verdict.beside().endsWith("so that /p/docs-2 exists."), verdict.beside());
+        assertTrue(
+                verdict.beside()
+                        .endsWith(
+                                "so that /p/docs-2 exists. If there are other nodes, check them for the same cause."),
+                verdict.beside());
     }
 
     @Test

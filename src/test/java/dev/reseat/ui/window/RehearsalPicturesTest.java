@@ -102,6 +102,16 @@ class RehearsalPicturesTest {
                         "still holds the running build",
                         "Reload anyway…"),
                 small(
+                        "rehearsal-longest-cure",
+                        RehearsalPicturesTest::allowed,
+                        RehearsalPicturesTest::exits,
+                        "check them for the same cause"),
+                picture(
+                        "rehearsal-longest-cure",
+                        RehearsalPicturesTest::allowed,
+                        RehearsalPicturesTest::exits,
+                        "check them for the same cause"),
+                small(
                         "rehearsal-needs-chmod",
                         RehearsalPicturesTest::allowed,
                         RehearsalPicturesTest::needChmod,
@@ -158,6 +168,12 @@ class RehearsalPicturesTest {
 
     private static SampleWindow fail(SampleWindow window) {
         return rehearse(window, n -> n == 4 ? new Missing(Trials.MISSING) : new Starts());
+    }
+
+    private static SampleWindow exits(SampleWindow window) {
+        String error =
+                "Unrecognized remote plugin message. Path: /opt/plugins/corp-sso-0.9.2 Mode: -rwxr-xr-x";
+        return rehearse(window, n -> n > 2 ? new WouldFail(error) : new Starts());
     }
 
     private static SampleWindow needChmod(SampleWindow window) {

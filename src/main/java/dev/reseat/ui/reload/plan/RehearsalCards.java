@@ -15,6 +15,7 @@ import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.reload.model.RehearsalModel;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
+import dev.reseat.vault.OtherNodes;
 import dev.reseat.vault.PluginErrorGuide;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -147,9 +148,10 @@ record RehearsalCards(
     /// Adds one card for all nodes where a version fails with the same words. Returns true if there is any.
     private boolean failures(List<Card> cards) {
         Map<List<String>, List<String>> nodes = failedNodes();
+        OtherNodes others = new OtherNodes();
         nodes.entrySet().stream()
                 .limit(MOST)
-                .forEach(e -> cards.add(failure(cards, e.getKey(), e.getValue())));
+                .forEach(e -> cards.add(failure(cards, e.getKey(), e.getValue(), others)));
         if (nodes.size() > MOST) {
             String more = Messages.text("reload.more", nodes.size() - MOST);
             cards.add(Card.section("reload-rehearsal-more", "").with(TextLine.muted(more)));
@@ -199,7 +201,8 @@ record RehearsalCards(
     }
 
     /// @param failed the version and the node's words
-    private Card failure(List<Card> before, List<String> failed, List<String> nodes) {
+    private Card failure(
+            List<Card> before, List<String> failed, List<String> nodes, OtherNodes others) {
         String words = failed.getLast();
         Action[] simulated =
                 Optional.of(nodes)
@@ -215,6 +218,6 @@ record RehearsalCards(
                         Tone.DANGER,
                         Messages.text(
                                 "reload.rehearse.fails", failed.getFirst(), Plurals.some(nodes)))
-                .with(TextLine.plain(why), TextLine.plain("", simulated));
+                .with(TextLine.plain(others.once(words, why)), TextLine.plain("", simulated));
     }
 }
