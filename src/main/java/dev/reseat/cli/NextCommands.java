@@ -287,8 +287,7 @@ record NextCommands(
     ///
     /// @param said the advice so far, to which this adds
     private void printFirst(List<ManualStep> acts, List<String> said, Output out) {
-        List<ManualStep> open =
-                acts.stream().filter(a -> said.stream().noneMatch(a.text()::endsWith)).toList();
+        List<ManualStep> open = acts.stream().filter(a -> !said.contains(a.text())).toList();
         open.forEach(act -> said.add(act.text()));
         if (!open.isEmpty()) {
             out.say(Tone.STRONG, "First, outside Reseat:");

@@ -462,9 +462,11 @@ class FailedConnectionTest {
                         .run(host -> PrintedSteps.asText(host, session, after))
                         .out();
 
+        List<String> steps = printed.lines().filter(line -> line.matches(" +\\d\\. .*")).toList();
+        assertTrue(steps.getFirst().contains("pg v2.0.0"), printed);
         assertEquals(
                 times,
-                printed.lines().filter(line -> line.contains("other nodes")).count(),
+                steps.stream().filter(step -> step.contains("other nodes")).count(),
                 printed);
         assertEquals(times > 0, after.advice(session).steps().toString().contains("other nodes"));
     }
