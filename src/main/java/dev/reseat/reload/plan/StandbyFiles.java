@@ -370,7 +370,7 @@ final class StandbyFiles {
         return programs.stream()
                 .map(p -> command(plan, p, standbys))
                 .filter(command -> !command.isEmpty())
-                .collect(Collectors.joining("\n"));
+                .collect(Collectors.joining(";\n"));
     }
 
     private String file(Plugin row) {

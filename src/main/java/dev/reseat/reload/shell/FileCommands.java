@@ -12,13 +12,14 @@ public final class FileCommands {
     /// Uses no `#`, which is an error at the prompt of zsh, and hides all commands once the lines are joined.
     private static final String BEFORE_COPY =
             """
-            : 'Run this on a node whose file is right, usually the active one.';
+            : 'Run this on a node whose file is right, usually the active one. Log in as root or as the owner of that file.';
             : 'A copy loses capabilities from setcap, so set them again on that host.';
             cd PLUGIN_DIRECTORY
             """;
 
     /// Hosts can number one user differently, so only an owner without a name goes by its number. That name travels as input,
     /// where it stays text. The copy gets another name first, because a server may start the file meanwhile.
+    /// `chmod` restores the setgid bit, which `chown` clears.
     private static final String COPY =
             """
             format=%a:%U:%G; stat -c $format -L {file} | grep -q UNKNOWN && format=%a:%u:%g
@@ -28,7 +29,8 @@ public final class FileCommands {
               scp -p {file} "$host:PLUGIN_DIRECTORY/{file}.new" &&
               printf %s "$rights" | ssh "$host" 'cd PLUGIN_DIRECTORY && rights=$(cat) &&
                 {check} &&
-                { chown -- "${rights#*:}" {file}.new && test "$(stat -c '$format' {file}.new)" = "$rights" ||
+                { chown -- "${rights#*:}" {file}.new && chmod "${rights%%:*}" {file}.new &&
+                  test "$(stat -c '$format' {file}.new)" = "$rights" ||
                   echo "WARNING: check the owner and mode of {file} on $(uname -n)"; } &&
                 mv {file}.new {file}'
             done\

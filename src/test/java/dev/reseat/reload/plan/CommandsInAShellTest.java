@@ -49,7 +49,9 @@ class CommandsInAShellTest {
         standIn(
                 "scp",
                 "to=../${3%%:*}/${3#*:}; cp -p \"$2\" \"$to\" && echo root:root > \"$to.owner\" && echo \"copied to ${3%%:*}\"");
-        standIn("chown", "[ \"$2\" != '?' ] && printf '%s\\n' \"$2\" > \"$3.owner\"");
+        standIn(
+                "chown",
+                "[ \"$2\" != '?' ] && chmod g-s \"$3\" && printf '%s\\n' \"$2\" > \"$3.owner\"");
         standIn("mv", "command -p mv \"$1\" \"$2\" && command -p mv \"$1.owner\" \"$2.owner\"");
         standIn(
                 "stat",
@@ -146,6 +148,15 @@ class CommandsInAShellTest {
         assertEquals("right 750 root:root", fileOn("bao-1"));
         assertTrue(run.out().contains("WARNING: check the owner"), run::out);
         assertEquals(0, run.exit());
+    }
+
+    @Test
+    void theModeOutlastsTheChangeOfOwner() throws IOException {
+        put("active", "right", 2750, "vault:vault");
+
+        copy();
+
+        assertEquals("right 2750 vault:vault", fileOn("bao-1"));
     }
 
     @Test

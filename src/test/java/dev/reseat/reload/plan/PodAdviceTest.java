@@ -16,6 +16,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.shell.PodCommands;
+import dev.reseat.session.ChoiceBuilder;
 import dev.reseat.session.Connection;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.NodeAddress;
@@ -147,5 +148,33 @@ class PodAdviceTest {
         assertEquals(
                 List.of(true, true), commands.lines().map(line -> line.contains(quoted)).toList());
         assertFalse(commands.replace(quoted, "").contains("reboot"), commands);
+    }
+
+    @Test
+    void aStepDownOnlyChecksAndSeparatesTheCommandsOfItsPrograms() {
+        ClusterSnapshot two =
+                Example.snapshot(
+                                Example.VAULT_1_20,
+                                List.of(
+                                        Example.mount("a/", "docs", Plans.OLD.version(), Plans.OLD),
+                                        Example.mount(
+                                                "b/", "docs", Plans.NEW.version(), Plans.NEW)),
+                                Plans.ROWS)
+                        .withNodes(Example.known(Example.threeNodes()));
+        ReloadPlan plan =
+                Plans.planner(InstantSource.fixed(Example.START))
+                        .plan(
+                                Assessment.of(two),
+                                ChoiceBuilder.of(new ReloadTarget.ActiveNode()),
+                                new Planner.Destination("prod", SERVICE, false, SERVICE, PODS, ""));
+
+        Check files =
+                plan.checks().stream()
+                        .filter(c -> c.code() == Check.Code.SUCCESSOR_NEEDS_FILES)
+                        .findFirst()
+                        .orElseThrow();
+
+        assertTrue(files.text().endsWith("Check first: docs v1.0.0, docs v2.0.0."), files::text);
+        assertEquals(1, files.command().lines().filter(line -> !line.endsWith(";")).count());
     }
 }

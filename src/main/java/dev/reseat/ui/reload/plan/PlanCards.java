@@ -170,7 +170,7 @@ public final class PlanCards {
     /// Offers the commands of all checks with one link, after the last check that has any.
     private static TextLine[] warnings(String id, List<Check> checks) {
         List<Check> helped = checks.stream().filter(c -> !c.command().isEmpty()).toList();
-        String commands = helped.stream().map(Check::command).collect(Collectors.joining("\n"));
+        String commands = helped.stream().map(Check::command).collect(Collectors.joining(";\n"));
         Action copy = Action.copy(id + "-copy", commands).named(Messages.text("reload.check.copy"));
         return checks.stream()
                 .map(c ->
