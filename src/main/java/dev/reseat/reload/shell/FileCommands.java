@@ -74,12 +74,12 @@ public final class FileCommands {
                   tar -cf - %s | ssh "$host" 'cd PLUGIN_DIRECTORY && tar -xpf - &&
                     %s'
                 done\
-                """;
-        return BEFORE_COPY
-                + loop.formatted(
-                        hosts(nodes),
-                        folder.path(),
-                        checkCopy(folder.file(), folder.file(), build));
+                """
+                        .formatted(
+                                hosts(nodes),
+                                folder.path(),
+                                checkCopy(folder.file(), folder.file(), build));
+        return BEFORE_COPY + loop;
     }
 
     private static String hosts(List<String> nodes) {
