@@ -12,7 +12,7 @@ public final class FileCommands {
     /// Uses no `#`, which is an error at the prompt of zsh, and hides all commands once the lines are joined.
     private static final String BEFORE_COPY =
             """
-            : 'Run this on a node whose file is right, usually the active one. Log in as root or as the owner of that file.';
+            : 'Run this on a node whose file is right, usually the active one. Let ssh log in as root or as the owner of that file.';
             : 'A copy loses capabilities from setcap, so set them again on that host.';
             cd PLUGIN_DIRECTORY
             """;
