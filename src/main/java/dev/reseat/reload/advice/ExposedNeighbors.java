@@ -1,6 +1,5 @@
 package dev.reseat.reload.advice;
 
-import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.state.Cell;
 import dev.reseat.reload.state.CellState;
@@ -28,79 +27,122 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Mounts that work, but share their process with one that has just failed in it. They started before the failure, and nothing
-/// shows that they would start again. Any reload of the failed mount ends that process, also the one that goes back. Pure.
+/// Finds the mounts that work, but share their process with a mount that has failed in it. Any reload of the failed mount ends that
+/// process, also the way back. Nothing shows that the others would start again. Pure.
+///
+/// Example: `docs/` moves to v2.0.0, and goes down on `bao-2`. That node lists `docs/` with v2.0.0, so the mount is in that process.
+/// `team/near/` works there with v2.0.0, but has started before the failure. So `team/near/` is exposed.
+/// See `NextStepsTest.noStepIsRecommendedThatRestartsAWorkingNeighborWithTheVersionThatFails`.
 ///
 /// @param besideUnread the failed mounts whose process may have neighbors that weren't read
 public record ExposedNeighbors(Set<MountLocation> mounts, Set<MountLocation> besideUnread) {
     /// @param node null if only the active node runs plugins
     private record PluginProcess(@Nullable NodeAddress node, ProcessKey key) {}
 
-    /// A mount that has failed at a node, and may still hold its process there.
-    private record Holder(MountLocation mount, String node, PluginProcess process) {}
+    /// A mount that has failed with an error, and may still be in the process that it has started.
+    private record FailureInProcess(MountLocation mount, String node, PluginProcess process) {}
 
     public static ExposedNeighbors of(RunSeries series, Assessment now) {
-        boolean standbysRun = now.snapshot().traits().othersRunPlugins();
-        Set<PluginProcess> failed = new HashSet<>();
-        Set<PluginProcess> restarted = new HashSet<>();
-        Set<MountLocation> culprits = new HashSet<>();
-        Set<Holder> holders = new HashSet<>();
+        ClusterSnapshot snapshot = now.snapshot();
+        Evidence evidence = new Evidence(snapshot.traits().othersRunPlugins());
         for (ReloadRun run : series.runs()) {
-            for (ReloadRun.Placed at : run.placedCells().toList()) {
-                PlannedMount mount = at.mount();
-                NodeAddress node = standbysRun ? at.node().asked() : null;
-                CellState state = at.cell().state();
-                if (neverStarted(run, at) || hasMigrated(run, at, now)) {
-                    continue;
-                }
-                boolean bad =
-                        (state.bad() && !run.cannotSave(at.place()))
-                                || (run.mayHideFailure(at.place())
-                                        && !(state instanceof CellState.Verified
-                                                && !run.activeChanged()));
-                PluginProcess joined =
-                        process(node, mount, ReloadPlan.starts(run.plan().choice(), mount));
-                if (!bad) {
-                    if (state instanceof CellState.Verified
-                            || state instanceof CellState.Unverified) {
-                        restarted.add(joined);
-                    }
-                    continue;
-                }
-                culprits.add(run.plan().locate(mount));
-                Optional<PluginProcess> ended =
-                        Optional.ofNullable(mount.before())
-                                .filter(before -> !run.plan().traits().failed(before))
-                                .map(before -> process(node, mount, before));
-                Optional<String> error = error(run, at);
-                if (error.isEmpty()) {
-                    // A lost answer counts only for a new process, and only for neighbors that were
-                    // seen.
-                    if (!ended.equals(Optional.of(joined))) {
-                        failed.add(joined);
-                    }
-                    continue;
-                }
-                failed.add(joined);
-                if (mayHold(joined, at.cell(), run.plan().traits())) {
-                    holders.add(new Holder(run.plan().locate(mount), at.node().name(), joined));
-                }
-                // The neighbors that still work have outlived the end of this process. But if the
-                // mount may respond uninitialized, so may they.
-                if (state instanceof CellState.Down
-                        || !PluginErrorGuide.mayBePluginsOwn(error.get())) {
-                    ended.ifPresent(restarted::add);
-                }
+            run.placedCells()
+                    .filter(at -> !neverStarted(run, at) && !hasMigrated(run, at, now))
+                    .forEach(at -> evidence.add(run, at));
+        }
+        Set<PluginProcess> unsafe = evidence.unsafeToRestart();
+        return new ExposedNeighbors(
+                workingNeighbors(evidence.failedMounts, unsafe, snapshot),
+                evidence.failuresInProcess.stream()
+                        .filter(f -> unsafe.contains(f.process()))
+                        .filter(f -> !allRead(f.node(), snapshot, series.last()))
+                        .map(FailureInProcess::mount)
+                        .collect(Collectors.toUnmodifiableSet()));
+    }
+
+    /// Collects the results of all runs by process. Their order doesn't matter.
+    private static final class Evidence {
+        private final boolean standbysRunPlugins;
+        private final Set<PluginProcess> failedProcesses = new HashSet<>();
+        private final Set<PluginProcess> safeToRestart = new HashSet<>();
+        private final Set<MountLocation> failedMounts = new HashSet<>();
+        private final Set<FailureInProcess> failuresInProcess = new HashSet<>();
+
+        Evidence(boolean standbysRunPlugins) {
+            this.standbysRunPlugins = standbysRunPlugins;
+        }
+
+        void add(ReloadRun run, ReloadRun.Placed at) {
+            CellState state = at.cell().state();
+            if (mayHaveFailed(run, at)) {
+                failedMounts.add(run.plan().locate(at.mount()));
+                error(run, at)
+                        .ifPresentOrElse(
+                                words -> addError(run, at, words), () -> addLostAnswer(run, at));
+            } else if (state instanceof CellState.Verified
+                    || state instanceof CellState.Unverified) {
+                safeToRestart.add(processAfter(run, at));
             }
         }
-        failed.removeAll(restarted);
-        return new ExposedNeighbors(
-                seenBeside(culprits, failed, now.snapshot()),
-                holders.stream()
-                        .filter(h -> failed.contains(h.process()))
-                        .filter(h -> !allRead(h.node(), now.snapshot(), series.last()))
-                        .map(Holder::mount)
-                        .collect(Collectors.toUnmodifiableSet()));
+
+        private void addLostAnswer(ReloadRun run, ReloadRun.Placed at) {
+            PluginProcess after = processAfter(run, at);
+            boolean changesProcess = !processBefore(run, at).equals(Optional.of(after));
+            if (changesProcess) {
+                failedProcesses.add(after);
+            }
+        }
+
+        private void addError(ReloadRun run, ReloadRun.Placed at, String error) {
+            PluginProcess after = processAfter(run, at);
+            failedProcesses.add(after);
+            if (mayHaveFailedIn(after, at.cell(), run.plan().traits())) {
+                failuresInProcess.add(
+                        new FailureInProcess(
+                                run.plan().locate(at.mount()), at.node().name(), after));
+            }
+            // The reload has ended the earlier process, so its working mounts have restarted.
+            if (!mayRespondUninitialized(at.cell().state(), error)) {
+                processBefore(run, at).ifPresent(safeToRestart::add);
+            }
+        }
+
+        Set<PluginProcess> unsafeToRestart() {
+            Set<PluginProcess> unsafe = new HashSet<>(failedProcesses);
+            unsafe.removeAll(safeToRestart);
+            return unsafe;
+        }
+
+        private Optional<PluginProcess> processBefore(ReloadRun run, ReloadRun.Placed at) {
+            return Optional.ofNullable(at.mount().before())
+                    .filter(before -> !run.plan().traits().failed(before))
+                    .map(before -> process(at, before));
+        }
+
+        private PluginProcess processAfter(ReloadRun run, ReloadRun.Placed at) {
+            return process(at, ReloadPlan.starts(run.plan().choice(), at.mount()));
+        }
+
+        private PluginProcess process(ReloadRun.Placed at, PluginBuild build) {
+            return new PluginProcess(
+                    standbysRunPlugins ? at.node().asked() : null,
+                    ProcessKey.of(at.mount().path(), at.mount().plugin(), build));
+        }
+    }
+
+    private static boolean mayHaveFailed(ReloadRun run, ReloadRun.Placed at) {
+        CellState state = at.cell().state();
+        if (state.bad() && !run.cannotSave(at.place())) {
+            return true;
+        }
+        boolean verifiedWithoutFailover =
+                state instanceof CellState.Verified && !run.activeChanged();
+        return run.mayHideFailure(at.place()) && !verifiedWithoutFailover;
+    }
+
+    /// The neighbors of such a mount may respond uninitialized too, so their responses prove no good restart.
+    private static boolean mayRespondUninitialized(CellState state, String error) {
+        return !(state instanceof CellState.Down) && PluginErrorGuide.mayBePluginsOwn(error);
     }
 
     /// Finds the words with which a mount has failed. Empty after a lost answer.
@@ -133,29 +175,29 @@ public record ExposedNeighbors(Set<MountLocation> mounts, Set<MountLocation> bes
                 .isPresent();
     }
 
-    private static Set<MountLocation> seenBeside(
-            Set<MountLocation> culprits, Set<PluginProcess> failed, ClusterSnapshot now) {
-        boolean standbysRun = now.traits().othersRunPlugins();
-        List<Row> rows =
+    /// Lists the working mounts of each unsafe process in which a node lists a failed mount now.
+    private static Set<MountLocation> workingNeighbors(
+            Set<MountLocation> failedMounts, Set<PluginProcess> unsafe, ClusterSnapshot now) {
+        boolean standbysRunPlugins = now.traits().othersRunPlugins();
+        List<Row> inUnsafeProcess =
                 now.external().rows().stream()
-                        .filter(r -> failed.contains(process(r, standbysRun)))
+                        .filter(r -> unsafe.contains(process(r, standbysRunPlugins)))
                         .filter(r -> !now.traits().failed(r.running()))
                         .toList();
-        // A mount that never started holds no process.
-        Set<PluginProcess> held =
-                rows.stream()
-                        .filter(r -> culprits.contains(r.mount()))
-                        .map(r -> process(r, standbysRun))
+        Set<PluginProcess> withFailedMount =
+                inUnsafeProcess.stream()
+                        .filter(r -> failedMounts.contains(r.mount()))
+                        .map(r -> process(r, standbysRunPlugins))
                         .collect(Collectors.toSet());
-        return rows.stream()
-                .filter(r -> r.down().isEmpty() && !culprits.contains(r.mount()))
-                .filter(r -> held.contains(process(r, standbysRun)))
+        return inUnsafeProcess.stream()
+                .filter(r -> r.down().isEmpty() && !failedMounts.contains(r.mount()))
+                .filter(r -> withFailedMount.contains(process(r, standbysRunPlugins)))
                 .map(Row::mount)
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /// Returns false only if the node has shown that the mount isn't in the process, or that the process isn't to blame.
-    private static boolean mayHold(PluginProcess process, Cell cell, ServerTraits traits) {
+    /// Returns false only if the node has shown that the mount isn't in the process, or is only tainted.
+    private static boolean mayHaveFailedIn(PluginProcess process, Cell cell, ServerTraits traits) {
         PluginBuild seen = cell.seen();
         if (cell.probe() instanceof Probe.Down down
                 && (down.noBackend() || Probe.Down.tainted(down.words()))) {
@@ -173,23 +215,18 @@ public record ExposedNeighbors(Set<MountLocation> mounts, Set<MountLocation> bes
                         .noneMatch(gap -> read.nodeByGap().getOrDefault(gap, node).equals(node));
     }
 
-    private static PluginProcess process(
-            @Nullable NodeAddress node, PlannedMount mount, PluginBuild build) {
-        return new PluginProcess(node, ProcessKey.of(mount.path(), mount.plugin(), build));
-    }
-
-    private static PluginProcess process(Row row, boolean standbysRun) {
+    private static PluginProcess process(Row row, boolean standbysRunPlugins) {
         return new PluginProcess(
-                standbysRun ? row.node() : null,
+                standbysRunPlugins ? row.node() : null,
                 ProcessKey.of(row.mount().path(), row.plugin(), row.running()));
     }
 
-    /// Returns those that a plan may restart.
+    /// Returns the exposed mounts that a plan may restart.
     public List<MountLocation> restartedBy(ReloadPlan plan) {
         return plan.interrupted().stream().filter(mounts::contains).toList();
     }
 
-    /// Returns true if a plan may restart some that Reseat doesn't know.
+    /// Returns true if a plan may restart neighbors that Reseat hasn't read.
     public boolean restartsUnread(ReloadPlan plan) {
         return Stream.concat(plan.mounts().stream().map(plan::locate), plan.interrupted().stream())
                 .anyMatch(besideUnread::contains);
