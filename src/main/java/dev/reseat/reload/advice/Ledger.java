@@ -20,8 +20,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// The memory of one cluster: adds up its runs, oldest first, to what no later success has made up for. Knows nothing of how the
+/// Adds up the runs of one cluster, the oldest first, to the failures that no later reload has replaced. Knows nothing of how the
 /// cluster is now. Not thread-safe while runs are added.
+///
+/// Example: `docs-0/` can't initialize with v2.0.0, so that failure is open. A good reload with v1.0.0 makes it past, because nothing
+/// shows that v2.0.0 works. A good reload with v2.0.0 then removes it.
+/// See `LedgerTest.aFailureIsPastAfterGoingBackAndGoneOnceItsBuildWorks`.
 public final class Ledger {
     private static final Comparator<FailedReload> NEWEST_FIRST =
             Comparator.comparing(FailedReload::at)
@@ -31,12 +35,10 @@ public final class Ledger {
                     .thenComparing(f -> f.node().name());
 
     private final Map<MountLocation, List<FailedReload>> open = new HashMap<>();
-
-    /// The failures of builds that their mount has left since.
     private final Map<MountLocation, List<FailedReload>> past = new HashMap<>();
 
-    /// The failures that only a test read has shown. No reload ends them whose token is denied that read.
-    private final Set<FailedReload> ofReads = new HashSet<>();
+    /// The failures that only a test read has shown. A reload with the same build ends them only if its token may try that read.
+    private final Set<FailedReload> testReadFailures = new HashSet<>();
 
     private final LeftSet leftSet = new LeftSet();
     private final Migrations migrations = new Migrations();
@@ -53,26 +55,12 @@ public final class Ledger {
 
     public void add(ReloadRun run) {
         ReloadResults results = ReloadResults.of(run);
-        Set<MountLocation> denied = mounts(run, p -> p.cell().tests().lacksRight());
-        results.succeeded().stream()
-                .filter(s -> !denied.contains(s.mount()) || !failsRead(s))
+        replaceBySuccesses(run, results.succeeded());
+        markTestReadFailures(run, results.failed());
+        results.failed().stream()
+                .filter(Ledger::isCertainAndOwn)
+                .map(Ledger::asReplacement)
                 .forEach(this::replaceBy);
-        Set<MountLocation> failsRead = mounts(run, p -> run.failsTest(p.place()));
-        results.failed().stream().filter(f -> failsRead.contains(f.mount())).forEach(ofReads::add);
-        for (FailedReload later : results.failed()) {
-            // Less knowledge doesn't replace the server's words about this mount.
-            if (!later.suspected() && !later.unanswered() && !later.ofNeighbor()) {
-                replaceBy(
-                        new Success(
-                                later.mount(),
-                                later.connection(),
-                                later.node(),
-                                false,
-                                later.hides(),
-                                later.tried(),
-                                later.reports()));
-            }
-        }
         results.failed().forEach(f -> at(open, f.mount()).add(f));
         results.rejected().forEach(f -> at(past, f.mount()).add(f));
         leftSet.add(run);
@@ -81,7 +69,37 @@ public final class Ledger {
         runs.add(run);
     }
 
-    private static Set<MountLocation> mounts(ReloadRun run, Predicate<ReloadRun.Placed> which) {
+    private void replaceBySuccesses(ReloadRun run, List<Success> succeeded) {
+        Set<MountLocation> readDenied = mountsByTestRead(run, p -> p.cell().tests().lacksRight());
+        succeeded.stream()
+                .filter(s -> !readDenied.contains(s.mount()) || !hasFailedTestRead(s))
+                .forEach(this::replaceBy);
+    }
+
+    private void markTestReadFailures(ReloadRun run, List<FailedReload> failed) {
+        Set<MountLocation> readFailed = mountsByTestRead(run, p -> run.failsTest(p.place()));
+        failed.stream().filter(f -> readFailed.contains(f.mount())).forEach(testReadFailures::add);
+    }
+
+    /// Any other failure says less than the server's earlier words about the mount, so it is kept beside them.
+    private static boolean isCertainAndOwn(FailedReload failure) {
+        return !failure.suspected() && !failure.unanswered() && !failure.ofNeighbor();
+    }
+
+    /// A failure replaces the same earlier results as a success at its node would.
+    private static Success asReplacement(FailedReload later) {
+        return new Success(
+                later.mount(),
+                later.connection(),
+                later.node(),
+                false,
+                later.hiddenByGlobal(),
+                later.tried(),
+                later.reports());
+    }
+
+    private static Set<MountLocation> mountsByTestRead(
+            ReloadRun run, Predicate<ReloadRun.Placed> which) {
         if (run.plan().mounts().stream().allMatch(m -> m.testRead() == null)) {
             return Set.of();
         }
@@ -91,9 +109,10 @@ public final class Ledger {
                 .collect(Collectors.toSet());
     }
 
-    private boolean failsRead(Success later) {
+    private boolean hasFailedTestRead(Success later) {
         return open.getOrDefault(later.mount(), List.of()).stream()
-                .anyMatch(f -> ofReads.contains(f) && later.reaches(f) && f.tried(later.build()));
+                .anyMatch(f ->
+                        testReadFailures.contains(f) && later.reaches(f) && f.tried(later.build()));
     }
 
     public void addUnreadable(Outline run) {
@@ -101,14 +120,15 @@ public final class Ledger {
         leftSet.addUnreadable(run);
     }
 
-    /// A later reload replaces the earlier results of its mount, and of the build that it started there.
     private void replaceBy(Success later) {
         if (open.containsKey(later.mount()) || past.containsKey(later.mount())) {
-            List<FailedReload> stood = at(open, later.mount());
-            List<FailedReload> over = at(past, later.mount());
-            stood.stream().filter(f -> later.reaches(f) && !f.ofNeighbor()).forEach(over::add);
-            stood.removeIf(later::reaches);
-            over.removeIf(f -> later.reaches(f) && f.tried(later.build()));
+            List<FailedReload> openOfMount = at(open, later.mount());
+            List<FailedReload> pastOfMount = at(past, later.mount());
+            openOfMount.stream()
+                    .filter(f -> later.reaches(f) && !f.ofNeighbor())
+                    .forEach(pastOfMount::add);
+            openOfMount.removeIf(later::reaches);
+            pastOfMount.removeIf(f -> later.reaches(f) && f.tried(later.build()));
         }
     }
 
@@ -140,6 +160,7 @@ public final class Ledger {
         return sorted(open);
     }
 
+    /// Returns the failures of builds that their mount has left since.
     public List<FailedReload> past() {
         return sorted(past);
     }
@@ -168,7 +189,7 @@ public final class Ledger {
         return migrations.writing();
     }
 
-    /// Finds the mounts that a repair has brought back on the active node since a time, if their standbys may have restarted before.
+    /// Finds the mounts that a repair has brought back on the active node since a time. Their standbys may have restarted before that repair.
     ///
     /// @return for each the nodes on which a reload has followed
     public Map<MountLocation, Set<String>> revivedSince(Instant since) {

@@ -23,6 +23,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Remembers the builds that write as they start, and the repairs after which standbys may have missed that write.
+///
+/// Example: v2.0.0 writes at its first start for `docs-0/`. The standby `bao-1` can't write, so it answers the reload with a redirect.
+/// That makes v2.0.0 a writing build, with no migrated mount. After a good reload on the active node `bao-0`, `docs-0/` is migrated.
+/// See `LedgerTest.aBuildThatAStandbyRedirectsIsWritingAndAMountMigratesOnTheActiveNode`.
 final class Migrations {
     private record Build(PluginType type, String plugin, PluginBuild build) {
         static Build of(ReloadPlan plan, PlannedMount mount) {
@@ -34,55 +38,72 @@ final class Migrations {
     /// @param reloaded the nodes on which the mount has been reloaded well since the active node could write for it
     private record Revival(Instant at, Set<String> reloaded) {}
 
-    /// Each has the mounts for which it has started well on the active node since.
-    private final Map<Build, Set<MountLocation>> writing = new HashMap<>();
+    private final Map<Build, Set<MountLocation>> migratedByWritingBuild = new HashMap<>();
 
     /// The mounts whose standbys may have restarted before their repair on the active node.
     private final Map<MountLocation, Revival> revived = new HashMap<>();
 
     void add(ReloadRun run, ReloadResults results) {
-        ReloadPlan plan = run.plan();
-        Instant ended = run.endedAt().orElse(plan.origin().madeAt());
-        Map<MountLocation, Set<String>> succeeded = new HashMap<>();
-        results.succeeded()
-                .forEach(s ->
-                        succeeded
-                                .computeIfAbsent(s.mount(), _ -> new HashSet<>())
-                                .add(s.node().name()));
+        Map<MountLocation, Set<String>> goodNodes = goodNodesByMount(results);
+        updateEarlierRevivals(run.plan(), goodNodes);
+        addReloadsAtActiveNode(run, goodNodes);
+        addRedirects(run);
+    }
+
+    private static Map<MountLocation, Set<String>> goodNodesByMount(ReloadResults results) {
+        Map<MountLocation, Set<String>> nodes = new HashMap<>();
+        for (ReloadResults.Success s : results.succeeded()) {
+            nodes.computeIfAbsent(s.mount(), _ -> new HashSet<>()).add(s.node().name());
+        }
+        return nodes;
+    }
+
+    private void updateEarlierRevivals(ReloadPlan plan, Map<MountLocation, Set<String>> goodNodes) {
         revived.forEach((mount, revival) ->
-                revival.reloaded().addAll(succeeded.getOrDefault(mount, Set.of())));
+                revival.reloaded().addAll(goodNodes.getOrDefault(mount, Set.of())));
         if (plan.stepsDown()) {
             revived.values().forEach(revival -> revival.reloaded().clear());
         }
+    }
+
+    private void addReloadsAtActiveNode(ReloadRun run, Map<MountLocation, Set<String>> goodNodes) {
+        ReloadPlan plan = run.plan();
+        Instant ended = run.endedAt().orElse(plan.origin().madeAt());
         List<ReloadRun.Placed> atActive =
                 run.placedCells()
                         .filter(p -> p.node().role() == NodeRole.ACTIVE && run.touched(p.place()))
                         .toList();
-        String repairedAt = null;
+        String repairedNode = null;
         for (ReloadRun.Placed p : atActive) {
             MountLocation mount = plan.locate(p.mount());
-            Set<String> nodes = succeeded.getOrDefault(mount, Set.of());
-            Set<MountLocation> migrated = writing.get(Build.of(plan, p.mount()));
-            boolean migrates =
+            Set<String> nodes = goodNodes.getOrDefault(mount, Set.of());
+            Set<MountLocation> migrated = migratedByWritingBuild.get(Build.of(plan, p.mount()));
+            boolean newlyMigrated =
                     migrated != null && nodes.contains(p.node().name()) && migrated.add(mount);
-            boolean wasDown = p.cell().probeBefore() instanceof Probe.Down down && down.noBackend();
-            if (wasDown && plan.traits().hazards().standbyReloadsActive()) {
+            boolean hadNoBackend =
+                    p.cell().probeBefore() instanceof Probe.Down down && down.noBackend();
+            if (hadNoBackend && plan.traits().hazards().standbyReloadsActive()) {
                 revived.put(mount, new Revival(ended, new HashSet<>()));
-                repairedAt = p.node().name();
-            } else if (wasDown && migrates) {
+                repairedNode = p.node().name();
+            } else if (hadNoBackend && newlyMigrated) {
                 revived.put(mount, new Revival(ended, new HashSet<>(nodes)));
             }
         }
-        if (repairedAt != null) {
-            addLeftDown(run, repairedAt, ended);
+        if (repairedNode != null) {
+            addLeftDown(run, repairedNode, ended);
         }
+    }
+
+    private void addRedirects(ReloadRun run) {
+        ReloadPlan plan = run.plan();
         for (Step step : plan.steps()) {
             if (run.answer(step.number()).orElse(null) instanceof Answer.Failed failed
                     && failed.redirected()) {
                 step.mounts().stream()
                         .map(plan.mounts()::get)
                         .forEach(m ->
-                                writing.computeIfAbsent(Build.of(plan, m), _ -> new HashSet<>())
+                                migratedByWritingBuild
+                                        .computeIfAbsent(Build.of(plan, m), _ -> new HashSet<>())
                                         .remove(plan.locate(m)));
             }
         }
@@ -110,14 +131,14 @@ final class Migrations {
     /// @param version empty if unknown
     boolean waitsFor(MountLocation mount, String version) {
         return revived.containsKey(mount)
-                || writing.entrySet().stream()
+                || migratedByWritingBuild.entrySet().stream()
                         .anyMatch(e ->
                                 (version.isEmpty() || e.getKey().build().version().equals(version))
                                         && !e.getValue().contains(mount));
     }
 
     List<WritingBuild> writing() {
-        return writing.entrySet().stream()
+        return migratedByWritingBuild.entrySet().stream()
                 .map(e ->
                         new WritingBuild(
                                 e.getKey().type(),

@@ -40,7 +40,7 @@ public record ClearingReload(MountLocation mount, List<String> nodes, Optional<R
                         .sorted()
                         .toList();
         boolean everywhere =
-                failures.stream().noneMatch(FailedReload::hides)
+                failures.stream().noneMatch(FailedReload::hiddenByGlobal)
                         && names.size() == snapshot.nodes().known().orElse(List.of()).size();
         return !snapshot.traits().offersNodeByNode()
                         || (everywhere && snapshot.traits().offersGlobal())

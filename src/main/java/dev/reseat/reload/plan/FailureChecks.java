@@ -204,7 +204,7 @@ final class FailureChecks {
         List<FailedReload> hidden =
                 now.failures()
                         .open()
-                        .filter(f -> f.hides() && f.recentAt(time))
+                        .filter(f -> f.hiddenByGlobal() && f.recentAt(time))
                         .filter(f -> f.node().in(now.snapshot()).filter(Node::active).isEmpty())
                         .toList();
         Set<MountLocation> failed =

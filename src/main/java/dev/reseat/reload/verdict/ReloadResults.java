@@ -36,7 +36,6 @@ import dev.reseat.vault.traits.ServerTraits;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -46,8 +45,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What a run adds to the memory of failures: everything that its verdict calls down or failed, its lost answers, and its
-/// successes. An unseen node is none of these. Pure.
+/// Lists the failures, lost answers and successes that a run adds to the memory. An unseen node is none of these. Pure.
+///
+/// Example: on OpenBao 2.7, a global reload moves `docs-0/` to v2.0.0. `bao-0` receives the request, starts v2.0.0, and answers that
+/// the plugin can't initialize. `bao-1` and `bao-2` show v2.0.0 and respond. But a standby that fails so restarts its core, and then
+/// looks well. So the results are a failure on `bao-0`, a suspected one on each standby, and no success.
+/// See `ReloadResultsTest.standbysThatLookWellAreSuspectedAfterAFailedInitialization`.
 ///
 /// @param rejected moves of database connections that have failed, and left the connection as it was
 public record ReloadResults(
@@ -59,14 +62,14 @@ public record ReloadResults(
     ///
     /// @param connection empty for a mount
     /// @param everywhere true if the mount was reloaded well on every node of the cluster
-    /// @param heard true if the node's own answer or log would have told of a failure
+    /// @param errorsVisible true if the node's own answer or log would have shown a failure
     /// @param reports the number of nodes that have reported on it; 0 if it rests on no reports
     public record Success(
             MountLocation mount,
             String connection,
             FailedReload.At node,
             boolean everywhere,
-            boolean heard,
+            boolean errorsVisible,
             PluginBuild build,
             int reports) {
         /// Returns true if this reload has replaced the process of an earlier one of the same mount.
@@ -74,8 +77,8 @@ public record ReloadResults(
             if (earlier.reported() && (earlier.tried(build) || !connection.isEmpty())) {
                 return reports >= earlier.reports();
             }
-            if (earlier.hides() && earlier.tried(build)) {
-                return heard && earlier.node().is(node.name(), node.asked());
+            if (earlier.hiddenByGlobal() && earlier.tried(build)) {
+                return errorsVisible && earlier.node().is(node.name(), node.asked());
             }
             return connection.equals(earlier.connection())
                     && (everywhere || earlier.node().covers(node.name(), node.asked()));
@@ -90,6 +93,7 @@ public record ReloadResults(
         results.addReports(run);
         results.addNeighbors(run);
         results.addConnections(run);
+        results.addRejectedMoves(run);
         return new ReloadResults(
                 List.copyOf(results.failed),
                 List.copyOf(results.rejected),
@@ -103,52 +107,71 @@ public record ReloadResults(
                         .filter(p ->
                                 reports(run, p).flatMap(r -> r.errorOf(p.place().node())).isEmpty())
                         .toList();
-        Set<Integer> explained =
-                cells.stream()
-                        .filter(p ->
-                                asked(run, p)
-                                        && p.cell().state() instanceof CellState.Down
-                                        && !tainted(p))
-                        .map(p -> run.stepOf(p.place()))
-                        .collect(Collectors.toSet());
-        Map<Integer, FailedReload> uninitialized = uninitialized(run, cells, explained);
+        Set<Integer> stepsWithDownMount = stepsWithDownMount(run, cells);
+        Map<Integer, FailedReload> initFailures =
+                possibleInitFailures(run, cells, stepsWithDownMount);
         for (Placed p : cells) {
-            FailedReload followed = uninitialized.get(p.place().mount());
-            if (followed != null && hidesFailure(run, p)) {
-                failed.add(followed.suspectedAt(at(run, p.node())));
+            FailedReload initFailure = initFailures.get(p.place().mount());
+            if (initFailure != null && standbyMayOnlyLookWell(run, p)) {
+                failed.add(initFailure.suspectedAt(at(run, p.node())));
             } else if (succeeded(run, p)) {
-                succeeded.add(
-                        new Success(
-                                run.plan().locate(p.mount()),
-                                "",
-                                at(run, p.node()),
-                                everywhere(run, p.place().mount()),
-                                asked(run, p) || p.cell().log().proves(),
-                                ReloadPlan.starts(run.plan().choice(), p.mount()),
-                                0));
-            } else if (!p.cell().state().bad() && run.hasStopped(p.node().name())) {
+                succeeded.add(success(run, p));
+            } else if (nodeStoppedWithoutError(run, p)) {
                 failed.add(failure(run, p, Sign.SUSPECTED, "the node stopped during this reload"));
-            } else if (!p.cell().state().bad()
-                    && run.errorBeforeFailover(p.place()).isEmpty()
-                    && run.steps().get(run.stepOf(p.place())).unanswered()) {
-                if (asked(run, p)) {
+            } else if (answerLostWithoutError(run, p)) {
+                if (receivedRequest(run, p)) {
                     failed.add(unanswered(run, p));
                 }
-            } else if (!run.onlyCannotSave(p.place()) && !tainted(p)) {
-                // No reload helps a mount that only can't save, or is tainted.
-                failure(run, p, explained.contains(run.stepOf(p.place()))).ifPresent(failed::add);
+            } else if (reloadCouldHelp(run, p)) {
+                findFailure(run, p, stepsWithDownMount).ifPresent(failed::add);
             }
         }
     }
 
-    /// After a failed start, a mount tries its old build, whose sum a shared file no longer has. That hides the cause.
+    /// A mount that is down at the node that received a request accounts for the error of that request.
+    private static Set<Integer> stepsWithDownMount(ReloadRun run, List<Placed> cells) {
+        return cells.stream()
+                .filter(p ->
+                        receivedRequest(run, p)
+                                && p.cell().state() instanceof CellState.Down
+                                && !tainted(p))
+                .map(p -> run.stepOf(p.place()))
+                .collect(Collectors.toSet());
+    }
+
+    private static Success success(ReloadRun run, Placed p) {
+        return new Success(
+                run.plan().locate(p.mount()),
+                "",
+                at(run, p.node()),
+                everywhere(run, p.place().mount()),
+                receivedRequest(run, p) || p.cell().log().proves(),
+                ReloadPlan.starts(run.plan().choice(), p.mount()),
+                0);
+    }
+
+    private static boolean nodeStoppedWithoutError(ReloadRun run, Placed p) {
+        return !p.cell().state().bad() && run.hasStopped(p.node().name());
+    }
+
+    private static boolean answerLostWithoutError(ReloadRun run, Placed p) {
+        return !p.cell().state().bad()
+                && run.errorBeforeFailover(p.place()).isEmpty()
+                && run.steps().get(run.stepOf(p.place())).unanswered();
+    }
+
+    private static boolean reloadCouldHelp(ReloadRun run, Placed p) {
+        return !run.onlyCannotSave(p.place()) && !tainted(p);
+    }
+
+    /// After a failed start, a mount tries its old build, whose sum a shared file no longer has. The first error names the cause.
     private void showInsteadOfWrongSums(FirstError first, ReloadPlan plan) {
         record Started(PluginType type, String plugin, PluginBuild build) {}
         if (PluginErrorGuide.wrongSum(first.words())) {
             return;
         }
         // The error of a request with several builds may be about any of them.
-        Set<Started> blamed =
+        Set<Started> startsOfRequest =
                 first.mounts().stream()
                         .map(m ->
                                 new Started(
@@ -160,7 +183,8 @@ public record ReloadResults(
         failed.replaceAll(f -> {
             boolean same =
                     f.node().name().equals(first.node())
-                            && blamed.equals(Set.of(new Started(f.type(), f.plugin(), f.tried())));
+                            && startsOfRequest.equals(
+                                    Set.of(new Started(f.type(), f.plugin(), f.tried())));
             return same && PluginErrorGuide.wrongSum(f.words()) ? f.withErrorForUser(error) : f;
         });
     }
@@ -174,7 +198,7 @@ public record ReloadResults(
         List<RunReporting.ReportedError> errors = run.reports().errors();
         for (Placed p :
                 run.placedCells()
-                        .filter(p -> reports(run, p).isPresent() && asked(run, p))
+                        .filter(p -> reports(run, p).isPresent() && receivedRequest(run, p))
                         .toList()) {
             StepReports reports = reports(run, p).orElseThrow();
             if (reports.failed()) {
@@ -297,6 +321,10 @@ public record ReloadResults(
                             c.config(), c.plugin(), c.after().orElse(""), State.UNKNOWN, "");
             failed.add(ofConnection(run, result, plan.nodes().getFirst().name()));
         }
+    }
+
+    private void addRejectedMoves(ReloadRun run) {
+        ReloadPlan plan = run.plan();
         for (Step step : plan.steps()) {
             if (step instanceof Step.MoveConnection move
                     && plan.choice().target() instanceof ReloadTarget.Connections to
@@ -335,16 +363,16 @@ public record ReloadResults(
                 0);
     }
 
-    /// Finds the mounts whose new build may have started at the asked node, and failed afterwards. Standbys follow such a reload.
-    private static Map<Integer, FailedReload> uninitialized(
-            ReloadRun run, List<Placed> cells, Set<Integer> explained) {
+    /// Finds by mount the failures that may have followed a start, at the node that received the request.
+    private static Map<Integer, FailedReload> possibleInitFailures(
+            ReloadRun run, List<Placed> cells, Set<Integer> stepsWithDownMount) {
         Map<Integer, FailedReload> found = new HashMap<>();
         for (Placed p : cells) {
             int step = run.stepOf(p.place());
-            if (asked(run, p)
+            if (receivedRequest(run, p)
                     && !tainted(p)
                     && !(run.answer(step).orElse(null) instanceof Answer.Done)) {
-                failure(run, p, explained.contains(step))
+                findFailure(run, p, stepsWithDownMount)
                         .filter(f -> mayHaveStarted(p, f))
                         .ifPresent(f -> found.put(p.place().mount(), f));
             }
@@ -359,10 +387,9 @@ public record ReloadResults(
                 : PluginErrorGuide.mayBePluginsOwn(failure.words());
     }
 
-    /// A standby whose initialization failed restarts its core, and then looks well.
-    private static boolean hidesFailure(ReloadRun run, Placed p) {
+    private static boolean standbyMayOnlyLookWell(ReloadRun run, Placed p) {
         return run.plan().traits().hazards().failureRestartsNode()
-                && !asked(run, p)
+                && !receivedRequest(run, p)
                 && at(run, p.node()).alone()
                 && !p.cell().state().bad();
     }
@@ -382,12 +409,13 @@ public record ReloadResults(
         boolean done = run.answer(run.stepOf(p.place())).orElse(null) instanceof Answer.Done;
         if (run.cannotSave(p.place())) {
             // The plugin has started. Only the server can't write for it.
-            return done && asked(run, p);
+            return done && receivedRequest(run, p);
         }
-        return p.cell().state() instanceof CellState.Unknown
-                // With this token or route, the server's answer may be the only evidence.
-                ? done && asked(run, p) && p.cell().responds() && !run.behind(p.place())
-                : run.confirmedAsAllowed(p.place());
+        if (p.cell().state() instanceof CellState.Unknown) {
+            // With this token or route, the server's answer may be the only evidence.
+            return done && receivedRequest(run, p) && p.cell().responds() && !run.behind(p.place());
+        }
+        return run.confirmedAsAllowed(p.place());
     }
 
     private static boolean everywhere(ReloadRun run, int mount) {
@@ -404,19 +432,19 @@ public record ReloadResults(
                 && (plan.says(Check.Code.ABSENT_NODES) || plan.says(Check.Code.NEEDS_FILE));
     }
 
-    /// @param explained true if a mount of the same request is down, which accounts for its error
-    private static Optional<FailedReload> failure(ReloadRun run, Placed p, boolean explained) {
+    private static Optional<FailedReload> findFailure(
+            ReloadRun run, Placed p, Set<Integer> stepsWithDownMount) {
         if (p.cell().state() instanceof CellState.Down(String words)) {
             return Optional.of(failure(run, p, Sign.DOWN, words));
         }
         int step = run.stepOf(p.place());
-        boolean single = run.plan().steps().get(step).mounts().size() == 1;
-        if (asked(run, p)
+        boolean onlyMountOfStep = run.plan().steps().get(step).mounts().size() == 1;
+        if (receivedRequest(run, p)
                 && run.answer(step).orElse(null) instanceof Answer.Failed answer
                 && answer.items().isEmpty()
-                && !explained) {
+                && !stepsWithDownMount.contains(step)) {
             return Optional.of(
-                    failure(run, p, single ? Sign.NAMED : Sign.SUSPECTED, answer.words()));
+                    failure(run, p, onlyMountOfStep ? Sign.NAMED : Sign.SUSPECTED, answer.words()));
         }
         if (p.cell().state() instanceof CellState.Failed(String words)) {
             return Optional.of(failure(run, p, Sign.NAMED, words));
@@ -428,28 +456,12 @@ public record ReloadResults(
     private static FailedReload failure(ReloadRun run, Placed p, Sign sign, String words) {
         ReloadPlan plan = run.plan();
         PluginBuild tried = ReloadPlan.starts(plan.choice(), p.mount());
-        PluginBuild seen = p.cell().seen();
         PlannedNode node = p.node();
         if (run.activeChanged() && !p.cell().state().bad()) {
             node =
                     run.errorBeforeFailover(p.place())
                             .map(FormerError::node)
                             .orElse(plan.nodes().getFirst());
-        }
-        boolean hides =
-                plan.traits().hazards().failureRestartsNode()
-                        && node.role() == NodeRole.STANDBY
-                        && asked(run, p)
-                        && run.answer(run.stepOf(p.place())).orElse(null)
-                                instanceof Answer.Failed error
-                        && PluginErrorGuide.mayBePluginsOwn(error.words());
-        Set<PluginBuild> buildsWhileFailed = new HashSet<>();
-        if (seen != null && !plan.traits().failed(seen)) {
-            buildsWhileFailed.add(seen);
-        } else if (seen == null) {
-            Stream.of(tried, p.cell().before(), p.mount().before())
-                    .filter(Objects::nonNull)
-                    .forEach(buildsWhileFailed::add);
         }
         String error = sentence(words);
         return new FailedReload(
@@ -459,22 +471,42 @@ public record ReloadResults(
                 p.mount().plugin(),
                 at(run, node),
                 tried,
-                buildsWhileFailed,
+                buildsWhileFailed(plan, p, tried),
                 sign,
                 end(run),
                 error,
                 error,
                 plan.id().value(),
-                hides,
+                hiddenByGlobal(run, p, node),
                 0);
     }
 
-    /// A failure counts from the end of its run, because a standby can restart its plugins as a part of it.
+    /// Returns true if a standby has answered its own request with an error that a global reload wouldn't show.
+    private static boolean hiddenByGlobal(ReloadRun run, Placed p, PlannedNode node) {
+        return run.plan().traits().hazards().failureRestartsNode()
+                && node.role() == NodeRole.STANDBY
+                && receivedRequest(run, p)
+                && run.answer(run.stepOf(p.place())).orElse(null) instanceof Answer.Failed error
+                && PluginErrorGuide.mayBePluginsOwn(error.words());
+    }
+
+    private static Set<PluginBuild> buildsWhileFailed(
+            ReloadPlan plan, Placed p, PluginBuild tried) {
+        PluginBuild seen = p.cell().seen();
+        if (seen != null) {
+            return plan.traits().failed(seen) ? Set.of() : Set.of(seen);
+        }
+        return Stream.of(tried, p.cell().before(), p.mount().before())
+                .filter(Objects::nonNull)
+                .collect(Collectors.toSet());
+    }
+
+    /// A failure counts from the end of its run, because a standby can restart its plugins during the run.
     private static Instant end(ReloadRun run) {
         return run.endedAt().or(() -> run.newest().map(ReloadEvent::at)).orElseThrow();
     }
 
-    private static boolean asked(ReloadRun run, Placed p) {
+    private static boolean receivedRequest(ReloadRun run, Placed p) {
         ReloadPlan plan = run.plan();
         return p.place().node() == plan.askedNode(plan.steps().get(run.stepOf(p.place())));
     }

@@ -29,7 +29,7 @@ import java.util.Set;
 /// @param words the server's error text, on one line
 /// @param errorForUser only for display; rules read `words`
 /// @param run the ID of the run
-/// @param hides true if a standby has answered with an error that it would hide in a cluster-wide reload
+/// @param hiddenByGlobal true if a standby has answered with an error that a global reload wouldn't show
 /// @param reports the number of nodes that had reported, if the error is from a report of Vault Enterprise; otherwise 0
 public record FailedReload(
         MountLocation mount,
@@ -44,7 +44,7 @@ public record FailedReload(
         String words,
         String errorForUser,
         String run,
-        boolean hides,
+        boolean hiddenByGlobal,
         int reports) {
     /// After this time somebody else may have repaired the mount unseen.
     public static final Duration RECENT = Duration.ofHours(24);
@@ -201,7 +201,7 @@ public record FailedReload(
                 words,
                 error,
                 run,
-                hides,
+                hiddenByGlobal,
                 reports);
     }
 
