@@ -34,15 +34,16 @@ import org.jspecify.annotations.Nullable;
 
 /// Finds what the starts of an ended run have shown about their files. Only the answer to a start tells of a failure, because a probe
 /// can restart the build that ran before. Pure.
+///
+/// Example: `docs-0/` moves from v1.0.0 to v2.0.0. If the server answers that the checksums didn't match, the outcome is `WRONG_SUM`.
+/// If it answers that the plugin can't initialize, the file had that build, and the outcome is `RAN`. A missing file gives no result.
+/// See `StartResultsTest.theErrorOfAStartTellsWhetherTheFileHadItsBuild`.
 public final class StartResults {
     private final ReloadRun run;
     private final ReloadPlan plan;
     private final Instant ended;
-
-    /// The last start of each build at each node.
-    private final Map<List<Object>, FileStart> found = new LinkedHashMap<>();
-
-    private final Map<Integer, Long> buildsOfStep = new HashMap<>();
+    private final Map<List<Object>, FileStart> lastByBuildAndNode = new LinkedHashMap<>();
+    private final Map<Integer, Long> buildCountByStep = new HashMap<>();
 
     private StartResults(ReloadRun run) {
         this.run = run;
@@ -50,13 +51,13 @@ public final class StartResults {
         this.ended = run.endedAt().orElse(plan.origin().madeAt());
     }
 
-    /// Returns them with the newest first.
+    /// Returns the starts, the newest first.
     public static List<FileStart> of(ReloadRun run) {
         StartResults results = new StartResults(run);
         ReloadResults remembered = ReloadResults.of(run);
         results.addMounts(remembered.succeeded());
         results.addConnections(remembered.rejected());
-        return List.copyOf(results.found.values()).reversed();
+        return List.copyOf(results.lastByBuildAndNode.values()).reversed();
     }
 
     /// Returns true if a run itself shows that one of its starts has joined no process. Plans check that only for shared files.
@@ -90,18 +91,18 @@ public final class StartResults {
             PlannedMount mount = p.mount();
             PluginBuild build = mount.expected().orElse(null);
             ReloadResults.Success success = good.get(List.of(plan.locate(mount), p.node().name()));
-            Outcome outcome = success == null ? failure(p).orElse(null) : Outcome.WORKED;
+            Outcome outcome = success == null ? outcomeOfFailure(p).orElse(null) : Outcome.WORKED;
             if (build == null || outcome == null) {
                 continue;
             }
             // Reports of Vault Enterprise name no node, but all of them speak for every node.
-            boolean ofAll =
+            boolean reportedByAllNodes =
                     success != null && success.reports() > 0 && !run.reports().unconfirmed();
             FailedReload.At node =
                     new FailedReload.At(
                             p.node().name(),
                             p.node().asked(),
-                            plan.traits().othersRunPlugins() && !ofAll);
+                            plan.traits().othersRunPlugins() && !reportedByAllNodes);
             Set<PluginBuild> others =
                     others(
                             build,
@@ -122,49 +123,57 @@ public final class StartResults {
         }
     }
 
-    private Optional<Outcome> failure(Placed p) {
+    private Optional<Outcome> outcomeOfFailure(Placed p) {
         Step step = plan.steps().get(run.stepOf(p.place()));
         if (p.place().node() != plan.askedNode(step)
                 || !(run.answer(step.number()).orElse(null) instanceof Answer.Failed answer)) {
             return Optional.empty();
         }
-        Optional<String> named =
+        Optional<String> errorOfMount =
                 answer.items().stream()
                         .filter(item -> item.mount().equals(p.mount().path().value()))
                         .map(Answer.Item::cause)
                         .findFirst();
-        // An error without a name is about this build only if the request has started no other.
-        boolean alone =
-                answer.items().isEmpty()
-                        && buildsOfStep.computeIfAbsent(
-                                        step.number(),
-                                        _ ->
-                                                step.mounts().stream()
-                                                        .map(m -> plan.mounts().get(m).expected())
-                                                        .distinct()
-                                                        .count())
-                                == 1;
-        if (named.or(() -> Optional.of(answer.words()).filter(_ -> alone))
-                .filter(PluginErrorGuide::wrongSum)
-                .isPresent()) {
+        Optional<String> errorOfBuild = errorOfMount.or(() -> errorOfOnlyBuild(step, answer));
+        if (errorOfBuild.filter(PluginErrorGuide::wrongSum).isPresent()) {
             return Optional.of(Outcome.WRONG_SUM);
         }
-        boolean shows =
-                p.mount()
-                        .expected()
-                        .filter(build ->
-                                build.equals(p.cell().seen()) && !build.equals(p.cell().before()))
-                        .isPresent();
-        return shows || named.filter(PluginErrorGuide::programRan).isPresent()
-                ? Optional.of(Outcome.RAN)
-                : Optional.empty();
+        if (showsNewBuild(p) || errorOfMount.filter(PluginErrorGuide::programRan).isPresent()) {
+            return Optional.of(Outcome.RAN);
+        }
+        return Optional.empty();
+    }
+
+    /// An error that names no mount is about a build only if the request has started no other.
+    private Optional<String> errorOfOnlyBuild(Step step, Answer.Failed answer) {
+        if (answer.items().isEmpty() && buildCount(step) == 1) {
+            return Optional.of(answer.words());
+        }
+        return Optional.empty();
+    }
+
+    private long buildCount(Step step) {
+        return buildCountByStep.computeIfAbsent(
+                step.number(),
+                _ ->
+                        step.mounts().stream()
+                                .map(m -> plan.mounts().get(m).expected())
+                                .distinct()
+                                .count());
+    }
+
+    private static boolean showsNewBuild(Placed p) {
+        return p.mount()
+                .expected()
+                .filter(build -> build.equals(p.cell().seen()) && !build.equals(p.cell().before()))
+                .isPresent();
     }
 
     private void addConnections(List<FailedReload> rejected) {
         Map<Config, PlannedConnection> planned = new HashMap<>();
         plan.connections().forEach(c -> planned.put(c.config(), c));
         // After any other answer to a reload, a connection may never have closed.
-        boolean closed =
+        boolean connectionsReopened =
                 plan.changesSettings()
                         || run.steps().stream()
                                 .allMatch(s ->
@@ -173,7 +182,8 @@ public final class StartResults {
         for (ConnectionResults.AtNode at : ConnectionResults.of(run).all()) {
             Outcome outcome =
                     switch (at.result().state()) {
-                        case CONNECTS, STARTS, UNTESTED -> closed ? Outcome.WORKED : null;
+                        case CONNECTS, STARTS, UNTESTED ->
+                                connectionsReopened ? Outcome.WORKED : null;
                         case CANNOT_CONNECT -> Outcome.RAN;
                         case CANNOT_START ->
                                 PluginErrorGuide.wrongSum(at.result().words())
@@ -225,15 +235,15 @@ public final class StartResults {
 
     /// A start that has joined a running process hasn't read the file.
     private void add(FileStart start) {
-        boolean joined =
+        boolean joinedProcess =
                 plan.checks().stream()
                         .anyMatch(c ->
                                 c.code() == Check.Code.JOINS_PROCESS
                                         && c.nodes().contains(start.node().name()));
-        if (!joined || start.outcome() == Outcome.WRONG_SUM) {
+        if (!joinedProcess || start.outcome() == Outcome.WRONG_SUM) {
             List<Object> key = List.of(start.type(), start.plugin(), start.build(), start.node());
-            found.remove(key);
-            found.put(key, start);
+            lastByBuildAndNode.remove(key);
+            lastByBuildAndNode.put(key, start);
         }
     }
 }

@@ -19,18 +19,22 @@ import org.jspecify.annotations.Nullable;
 
 /// Says what a file holds that several versions of a plugin are registered with. No server shows that, so the only evidence is
 /// Reseat's newest start from the file. Without one, each version but the highest is in doubt. Pure.
+///
+/// Example: v1.0.0 and v2.0.0 of `docs` are registered with one file. Reseat moves `docs-0/` to v2.0.0, which starts on `bao-0` but
+/// can't initialize. The server checks the sum before a start, so the file had v2.0.0. So v1.0.0 is in doubt, and v2.0.0 isn't.
+/// See `ReplacedFileTest.aCanaryThatFailsToInitializeShowsItsBuildAndIsNoVersionToMoveTo`.
 public final class SharedFiles {
     private final ClusterSnapshot snapshot;
     private final FailedReloads history;
 
     /// The rows of each such file, the highest version first.
-    private final Map<Plugin, List<Plugin>> sharing;
+    private final Map<Plugin, List<Plugin>> rowsOfSameFile;
 
     /// The starts that still count for each such file, the newest first. The key is the file's highest row.
     private final Map<Plugin, List<FileStart>> starts = new HashMap<>();
 
-    /// What the nodes show now about the mounts of these starts.
-    private final Map<MountLocation, List<ExternalMounts.Row>> listed = new HashMap<>();
+    /// The present rows of all nodes for the mounts of these starts.
+    private final Map<MountLocation, List<ExternalMounts.Row>> mountRows = new HashMap<>();
 
     /// The reason why a row may not start from its file.
     ///
@@ -42,25 +46,27 @@ public final class SharedFiles {
     public SharedFiles(ClusterSnapshot snapshot, FailedReloads history) {
         this.snapshot = snapshot;
         this.history = history;
-        this.sharing = snapshot.catalog().known().map(Catalog::sharedFiles).orElse(Map.of());
+        this.rowsOfSameFile = snapshot.catalog().known().map(Catalog::sharedFiles).orElse(Map.of());
         for (FileStart start : history.starts()) {
             row(start)
-                    .filter(row ->
-                            rivals(row).stream()
-                                    .limit(1)
-                                    .anyMatch(rival -> start.knewOf(rival.build())))
+                    .filter(row -> knewOfHighestRival(start, row))
                     .ifPresent(row ->
                             starts.computeIfAbsent(highest(row), _ -> new ArrayList<>())
                                     .add(start));
-            listed.put(start.mount(), new ArrayList<>());
+            mountRows.put(start.mount(), new ArrayList<>());
         }
-        if (!listed.isEmpty()) {
+        if (!mountRows.isEmpty()) {
             snapshot.external()
                     .rows()
                     .forEach(row ->
-                            Optional.ofNullable(listed.get(row.mount()))
+                            Optional.ofNullable(mountRows.get(row.mount()))
                                     .ifPresent(all -> all.add(row)));
         }
+    }
+
+    /// A version that was registered after a start may have replaced the file.
+    private boolean knewOfHighestRival(FileStart start, Plugin row) {
+        return rivals(row).stream().limit(1).anyMatch(rival -> start.knewOf(rival.build()));
     }
 
     /// Lists the other builds that are registered with the file of a row, the highest first. A row without a sha256 has none, because
@@ -120,33 +126,40 @@ public final class SharedFiles {
         if (rivals.isEmpty()) {
             return Optional.empty();
         }
-        FileStart start = evidence(row, node, asked).orElse(null);
+        FileStart start = newestValidStart(row, node, asked).orElse(null);
         if (start == null) {
-            return guess(row, rows(row));
+            return doubtUnlessHighest(row, rows(row));
         }
         Plugin tried = row(start).orElseThrow();
-        boolean own = sameProgram(row, tried);
-        if (own && start.ran()) {
+        boolean ownBuild = sameProgram(row, tried);
+        if (ownBuild && start.ran()) {
             return Optional.empty();
         }
-        if (!own && !start.ran()) {
-            // The file may have held a third build, or got the missing one since. So only a failure
-            // that still fails the check lifts a doubt.
-            return guess(
-                    row,
-                    rows(row).stream()
-                            .filter(p -> !(stands(start) && sameProgram(p, tried)))
-                            .toList());
+        if (!ownBuild && !start.ran()) {
+            return doubtUnlessHighest(row, possibleAfterWrongSum(row, start, tried));
         }
         String why =
                 "the file of %s had %s on %s on %s"
                         .formatted(
                                 row.fullName(),
-                                own ? "another sha256" : "the build of " + tried.build().label(),
+                                ownBuild
+                                        ? "another sha256"
+                                        : "the build of " + tried.build().label(),
                                 start.node().name(),
                                 FailedReload.when(start.at()));
         return Optional.of(
-                new Doubt(row, own ? rivals.getFirst() : tried, why, own ? start.mount() : null));
+                new Doubt(
+                        row,
+                        ownBuild ? rivals.getFirst() : tried,
+                        why,
+                        ownBuild ? start.mount() : null));
+    }
+
+    /// The file may have got the missing build since. So a wrong sum rules that build out only while its failure stands.
+    private List<Plugin> possibleAfterWrongSum(Plugin row, FileStart start, Plugin tried) {
+        return rows(row).stream()
+                .filter(p -> !(hasStandingFailure(start) && sameProgram(p, tried)))
+                .toList();
     }
 
     /// Returns true if a row's build was the last to run from its file at the active node. A later wrong sum of another build fits that.
@@ -158,13 +171,13 @@ public final class SharedFiles {
                 .filter(start -> start.ran() && isOf(start, row))
                 .filter(start ->
                         start.connection().isEmpty()
-                                ? !overtaken(start, active.asked())
+                                ? !outdated(start, active.asked())
                                 : !connectionContradicts(start))
                 .isPresent();
     }
 
     /// Returns true if Reseat knows nothing newer about a row's file at a node than the failure of a rival. A version that was
-    /// registered since may have taken the file, and a later start may show that it has changed again.
+    /// registered since may have taken the file. A later start may show that it has changed again.
     public boolean nothingSince(
             Instant failure, Plugin failed, Plugin row, String node, NodeAddress asked) {
         return !hasNewRival(failed, row, node, asked)
@@ -181,7 +194,7 @@ public final class SharedFiles {
     }
 
     private boolean heldOtherBuildSince(Instant time, Plugin row, String node, NodeAddress asked) {
-        FileStart newest = evidence(row, node, asked).orElse(null);
+        FileStart newest = newestValidStart(row, node, asked).orElse(null);
         if (newest == null || !newest.at().isAfter(time)) {
             return false;
         }
@@ -194,7 +207,7 @@ public final class SharedFiles {
         return sameProgram(row, row(start).orElseThrow());
     }
 
-    private boolean stands(FileStart start) {
+    private boolean hasStandingFailure(FileStart start) {
         return history.standing().stream()
                 .anyMatch(f ->
                         f.mount().equals(start.mount())
@@ -202,7 +215,7 @@ public final class SharedFiles {
     }
 
     /// @param possible the rows that no start has ruled out, the highest first
-    private static Optional<Doubt> guess(Plugin row, List<Plugin> possible) {
+    private static Optional<Doubt> doubtUnlessHighest(Plugin row, List<Plugin> possible) {
         Plugin highest = possible.getFirst();
         if (sameProgram(row, highest)) {
             return Optional.empty();
@@ -213,14 +226,14 @@ public final class SharedFiles {
         return Optional.of(new Doubt(row, highest, why, null));
     }
 
-    /// Returns true if a build has run from a row's file on each of its nodes, so that older starts can't matter.
+    /// Returns true if a build has run from a row's file on each of its nodes. Older starts can't matter then.
     public boolean startedEverywhere(Plugin row) {
         return hosts(row).stream()
                 .allMatch(n -> startsAt(row, n.name(), n.asked()).anyMatch(FileStart::ran));
     }
 
-    private Optional<FileStart> evidence(Plugin row, String node, NodeAddress asked) {
-        return startsAt(row, node, asked).findFirst().filter(start -> !overtaken(start, asked));
+    private Optional<FileStart> newestValidStart(Plugin row, String node, NodeAddress asked) {
+        return startsAt(row, node, asked).findFirst().filter(start -> !outdated(start, asked));
     }
 
     private Stream<FileStart> startsAt(Plugin row, String node, NodeAddress asked) {
@@ -228,14 +241,14 @@ public final class SharedFiles {
                 .filter(start -> start.node().covers(node, asked));
     }
 
-    /// Returns true if a mount contradicts its start, because somebody else has started it since. So it does if it is gone, because
-    /// nothing could show a later start then.
-    private boolean overtaken(FileStart start, NodeAddress node) {
+    /// Returns true if a mount's present state shows that somebody else has started it since. The start of a mount that is gone is
+    /// outdated too, because nothing could show a later one.
+    private boolean outdated(FileStart start, NodeAddress node) {
         if (!start.connection().isEmpty()) {
-            return connectionOvertaken(start);
+            return connectionStartOutdated(start);
         }
         List<ExternalMounts.Row> rows =
-                new ArrayList<>(listed.getOrDefault(start.mount(), List.of()));
+                new ArrayList<>(mountRows.getOrDefault(start.mount(), List.of()));
         rows.addAll(start.probed());
         for (ExternalMounts.Row now : rows) {
             if (now.node().equals(node) && now.unanswered().isEmpty()) {
@@ -247,10 +260,10 @@ public final class SharedFiles {
         return rows.isEmpty() && snapshot.everywhere().known().isPresent();
     }
 
-    private boolean connectionOvertaken(FileStart start) {
+    private boolean connectionStartOutdated(FileStart start) {
         if (!start.ran()) {
             // No reading shows that a connection works again, so this would never end otherwise.
-            return !stands(start);
+            return !hasStandingFailure(start);
         }
         if (history.open()
                 .anyMatch(f ->
@@ -274,11 +287,11 @@ public final class SharedFiles {
                 .allMatch(c -> contradicts(start, c.runs(pin)));
     }
 
-    /// @param works the version with which the mount or connection of a start works now
-    private boolean contradicts(FileStart start, String works) {
+    /// @param workingVersion the one with which the mount or connection of a start works now
+    private boolean contradicts(FileStart start, String workingVersion) {
         return start.ran()
-                ? rival(row(start).orElseThrow(), works).isPresent()
-                : start.build().version().equals(works);
+                ? rival(row(start).orElseThrow(), workingVersion).isPresent()
+                : start.build().version().equals(workingVersion);
     }
 
     /// Lists the nodes that start a row, the active one first. Never empty.
@@ -304,7 +317,7 @@ public final class SharedFiles {
     }
 
     private List<Plugin> rows(Plugin row) {
-        return sharing.getOrDefault(row, List.of(row));
+        return rowsOfSameFile.getOrDefault(row, List.of(row));
     }
 
     private Plugin highest(Plugin row) {
@@ -328,7 +341,7 @@ public final class SharedFiles {
 
     /// Adds the doubts to the states of the mounts that have no other trouble. An engine gets those of its connections.
     List<Assessed> mark(List<Assessed> mounts) {
-        if (sharing.isEmpty()) {
+        if (rowsOfSameFile.isEmpty()) {
             return mounts;
         }
         Map<NextStart, Optional<Doubt>> doubts = new HashMap<>();
