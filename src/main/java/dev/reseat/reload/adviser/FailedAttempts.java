@@ -17,12 +17,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Finds the builds that have failed twice at a node, the second time in one series, with no success there since. A crash or a lost answer counts
-/// as a failure. The failures of neighbors have their own count.
+/// Finds the builds that have failed twice at a node, with no success there since. The second failure has to be in the series. A crash
+/// or a lost answer counts as a failure. The failures of neighbors have their own count.
+///
+/// Example: `docs/` moves to v2.0.0, and goes down on `bao-2`. The next run starts v2.0.0 again, and `docs/` is down there again.
+/// So v2.0.0 has failed twice on `bao-2`, and the adviser recommends the way back instead of a third attempt.
+/// See `NextStepsTest.theWayBackIsRecommendedOnceTheRepairHasFailed`.
 final class FailedAttempts {
 
     /// @param node empty if the result is about whichever node serves
-    private record Spot(PluginType type, String plugin, String version, String node) {
+    private record VersionAtNode(PluginType type, String plugin, String version, String node) {
         boolean isIn(ReloadPlan plan) {
             return (node.isEmpty() || plan.nodes().stream().anyMatch(n -> n.name().equals(node)))
                     && plan.mounts().stream()
@@ -32,125 +36,152 @@ final class FailedAttempts {
         }
     }
 
-    private record Place(MountLocation mount, String node) {}
+    private record MountAtNode(MountLocation mount, String node) {}
 
-    private final Map<Spot, FailedReload> once = new HashMap<>();
-    private final Map<Spot, FailedReload> twice = new LinkedHashMap<>();
+    private final Map<VersionAtNode, FailedReload> lastFailures = new HashMap<>();
+    private final Map<VersionAtNode, FailedReload> secondFailures = new LinkedHashMap<>();
 
-    /// The mounts that failed as neighbors, or stayed unseen. That was their first attempt.
-    private final Set<Place> suspected = new HashSet<>();
+    /// The mounts that have failed as neighbors, or stayed unconfirmed. Their next failure counts as the second.
+    private final Set<MountAtNode> attemptedOnce = new HashSet<>();
 
-    /// Counts the runs in a row in which a build has started well at a node, and a neighbor has failed there.
-    private final Map<Spot, Integer> harmful = new HashMap<>();
+    /// A run is harmful if a version starts well at a node, and a neighbor fails there.
+    private final Map<VersionAtNode, Integer> harmfulRunsInARow = new HashMap<>();
 
-    private final Set<Place> worked = new HashSet<>();
-    private final Set<MountLocation> reloaded = new HashSet<>();
+    private final Set<MountAtNode> seenWorking = new HashSet<>();
+    private final Set<MountLocation> reloadedWell = new HashSet<>();
 
     /// @param earlier the open failures from before the series, which were first attempts
     /// @param runs the oldest first
     FailedAttempts(List<FailedReload> earlier, List<ReloadRun> runs) {
         earlier.stream()
                 .filter(f -> !f.ofNeighbor() && !f.unanswered() && !f.ofConnection())
-                .forEach(f -> once.put(spot(f), f));
+                .forEach(f -> lastFailures.put(versionAtNode(f), f));
         runs.forEach(this::add);
     }
 
     private void add(ReloadRun run) {
         ReloadResults results = ReloadResults.of(run);
-        List<FailedReload> own = results.failed().stream().filter(f -> !f.ofNeighbor()).toList();
-        Set<Spot> failed = own.stream().map(FailedAttempts::spot).collect(Collectors.toSet());
-        Set<Spot> started = started(run, results.succeeded());
-        countHarm(started, results.failed());
-        harmful.keySet().removeAll(failed);
-        for (ReloadResults.Success s : results.succeeded()) {
-            Place place = new Place(s.mount(), name(s.node()));
-            suspected.remove(place);
-            worked.add(place);
-            reloaded.add(s.mount());
-        }
-        // A success shows that the cause is gone, unless another mount has failed there.
-        started.removeAll(failed);
-        once.keySet().removeAll(started);
-        twice.keySet().removeAll(started);
+        List<FailedReload> ofPlannedMounts =
+                results.failed().stream().filter(f -> !f.ofNeighbor()).toList();
+        Set<VersionAtNode> failed =
+                ofPlannedMounts.stream()
+                        .map(FailedAttempts::versionAtNode)
+                        .collect(Collectors.toSet());
+        Set<VersionAtNode> startedWell = startedWell(run, results.succeeded());
+        countHarm(startedWell, results.failed());
+        harmfulRunsInARow.keySet().removeAll(failed);
+        results.succeeded().forEach(this::addSuccess);
+        forgetFailuresOf(startedWell, failed);
         if (run.plan().choice().goesBack()) {
-            suspected.clear();
+            attemptedOnce.clear();
         }
-        for (FailedReload f : own) {
-            FailedReload earlier = once.get(spot(f));
-            if ((earlier != null && earlier.tried(f.tried())) || suspected.contains(place(f))) {
-                twice.putIfAbsent(spot(f), f);
+        ofPlannedMounts.stream()
+                .filter(this::isSecondAttempt)
+                .forEach(f -> secondFailures.putIfAbsent(versionAtNode(f), f));
+        ofPlannedMounts.forEach(f -> lastFailures.put(versionAtNode(f), f));
+        addFailedNeighbors(results);
+        addUnconfirmedMounts(run);
+    }
+
+    private void addSuccess(ReloadResults.Success success) {
+        MountAtNode mount = new MountAtNode(success.mount(), nodeName(success.node()));
+        attemptedOnce.remove(mount);
+        seenWorking.add(mount);
+        reloadedWell.add(success.mount());
+    }
+
+    /// A success shows that the cause is gone, unless another mount has failed there in the same run.
+    private void forgetFailuresOf(Set<VersionAtNode> startedWell, Set<VersionAtNode> failed) {
+        for (VersionAtNode version : startedWell) {
+            if (!failed.contains(version)) {
+                lastFailures.remove(version);
+                secondFailures.remove(version);
             }
         }
-        own.forEach(f -> once.put(spot(f), f));
+    }
+
+    private boolean isSecondAttempt(FailedReload failure) {
+        FailedReload earlier = lastFailures.get(versionAtNode(failure));
+        return (earlier != null && earlier.tried(failure.tried()))
+                || attemptedOnce.contains(mountAtNode(failure));
+    }
+
+    private void addFailedNeighbors(ReloadResults results) {
         results.failed().stream()
                 .filter(f -> f.ofNeighbor() && !f.doubted())
-                .forEach(f -> suspected.add(place(f)));
+                .forEach(f -> attemptedOnce.add(mountAtNode(f)));
+    }
+
+    private void addUnconfirmedMounts(ReloadRun run) {
         run.placedCells()
                 .filter(p -> p.cell().state() instanceof CellState.Unknown)
                 .filter(p -> run.touched(p.place()) && !run.confirmed(p.place()))
                 .forEach(p ->
-                        suspected.add(new Place(run.plan().locate(p.mount()), p.node().name())));
+                        attemptedOnce.add(
+                                new MountAtNode(run.plan().locate(p.mount()), p.node().name())));
     }
 
-    private static Set<Spot> started(ReloadRun run, List<ReloadResults.Success> succeeded) {
+    private static Set<VersionAtNode> startedWell(
+            ReloadRun run, List<ReloadResults.Success> succeeded) {
         Map<MountLocation, String> plugins = new HashMap<>();
         run.plan().mounts().forEach(m -> plugins.put(run.plan().locate(m), m.plugin()));
         return succeeded.stream()
                 .map(s ->
-                        new Spot(
+                        new VersionAtNode(
                                 s.mount().path().type(),
                                 plugins.getOrDefault(s.mount(), ""),
                                 s.build().version(),
-                                name(s.node())))
+                                nodeName(s.node())))
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
     /// A neighbor that is found down may have been so before, unless this series has seen it working.
-    private void countHarm(Set<Spot> started, List<FailedReload> failures) {
+    private void countHarm(Set<VersionAtNode> startedWell, List<FailedReload> failures) {
         Set<String> nodes =
                 failures.stream()
                         .filter(f -> f.ofNeighbor() && !f.doubted())
-                        .filter(f -> f.halfStarted() || worked.contains(place(f)))
-                        .map(f -> name(f.node()))
+                        .filter(f -> f.halfStarted() || seenWorking.contains(mountAtNode(f)))
+                        .map(f -> nodeName(f.node()))
                         .collect(Collectors.toSet());
-        failures.forEach(f -> worked.remove(place(f)));
-        for (Spot spot : started) {
-            if (nodes.contains(spot.node())) {
-                harmful.merge(spot, 1, Integer::sum);
+        failures.forEach(f -> seenWorking.remove(mountAtNode(f)));
+        for (VersionAtNode version : startedWell) {
+            if (nodes.contains(version.node())) {
+                harmfulRunsInARow.merge(version, 1, Integer::sum);
             } else {
-                harmful.remove(spot);
+                harmfulRunsInARow.remove(version);
             }
         }
     }
 
-    private static Spot spot(FailedReload f) {
-        return new Spot(f.type(), f.plugin(), f.tried().version(), name(f.node()));
+    private static VersionAtNode versionAtNode(FailedReload f) {
+        return new VersionAtNode(f.type(), f.plugin(), f.tried().version(), nodeName(f.node()));
     }
 
-    private static Place place(FailedReload f) {
-        return new Place(f.mount(), name(f.node()));
+    private static MountAtNode mountAtNode(FailedReload f) {
+        return new MountAtNode(f.mount(), nodeName(f.node()));
     }
 
-    private static String name(FailedReload.At node) {
+    private static String nodeName(FailedReload.At node) {
         return node.alone() ? node.name() : "";
     }
 
     boolean any() {
-        return !twice.isEmpty();
+        return !secondFailures.isEmpty();
     }
 
     /// Finds the second failure of a build that a plan starts at its node again.
     Optional<FailedReload> repeatedBy(ReloadPlan plan) {
-        return twice.values().stream()
+        return secondFailures.values().stream()
                 .filter(f ->
                         plan.nodes().stream().anyMatch(n -> f.node().covers(n.name(), n.asked())))
                 .filter(f -> Repair.starts(plan, f))
                 .findFirst();
     }
 
-    /// Returns true if a plan reloads a mount again, at a node where two reloads of its build have each made a neighbor fail.
+    /// Returns true if a plan reloads a mount again, and starts a version where its last two runs were harmful.
     boolean harmedNeighborsTwice(ReloadPlan plan) {
-        return harmful.entrySet().stream().anyMatch(e -> e.getValue() > 1 && e.getKey().isIn(plan))
-                && plan.mounts().stream().map(plan::locate).anyMatch(reloaded::contains);
+        return harmfulRunsInARow.entrySet().stream()
+                        .anyMatch(e -> e.getValue() > 1 && e.getKey().isIn(plan))
+                && plan.mounts().stream().map(plan::locate).anyMatch(reloadedWell::contains);
     }
 }

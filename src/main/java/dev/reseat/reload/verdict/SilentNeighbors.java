@@ -19,29 +19,31 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds the mounts that a run may have restarted with a version that can't initialize, and of which no error is known. Only the first
-/// request to such a mount gets the error of its start, and a client can be faster than Reseat. Pure.
+/// Finds the mounts that a run may have restarted with a version that can't initialize, without a known error. Only the first request
+/// to such a mount gets the error, and a client can be faster than Reseat. Pure.
+///
+/// Example: `billing/` and `crm/` run v2.0.0. A reload of `billing/` ends their process, and the server answers that `billing/` can't
+/// initialize. `crm/` restarts by itself and responds, so it is listed. If `billing/` comes from v1.0.0, it only joins the process, and
+/// no mount is listed. See `SilentNeighborsTest.aFailureInARestartedProcessCastsDoubtOnItsOtherMounts` and
+/// `aMountThatJoinsAProcessRestartsNobody`.
 final class SilentNeighbors {
     private final ReloadRun run;
     private final List<FailedReload> failed;
-    private final Set<MountLocation> withFailure;
+    private final Set<MountLocation> failedMounts;
     private final List<Success> succeeded;
-
-    /// The mounts that need no further mention at a node.
-    private final Set<DownMount.Key> told = new HashSet<>();
-
+    private final Set<DownMount.Key> alreadyListed = new HashSet<>();
     private final List<DownMount> found = new ArrayList<>();
 
     private SilentNeighbors(ReloadRun run, List<FailedReload> failed, List<Success> succeeded) {
         this.run = run;
         this.failed = failed;
-        this.withFailure = failed.stream().map(FailedReload::mount).collect(Collectors.toSet());
+        this.failedMounts = failed.stream().map(FailedReload::mount).collect(Collectors.toSet());
         this.succeeded = succeeded;
-        run.otherMounts().down().forEach(d -> told.add(d.key()));
-        run.otherMounts().halfStarted().forEach(d -> told.add(d.key()));
+        run.otherMounts().down().forEach(d -> alreadyListed.add(d.key()));
+        run.otherMounts().halfStarted().forEach(d -> alreadyListed.add(d.key()));
     }
 
-    /// Lists them with the error of that version.
+    /// Lists each such mount at each node, with the error of that version.
     ///
     /// @param failed the failures of the run's own mounts
     static List<DownMount> of(ReloadRun run, List<FailedReload> failed, List<Success> succeeded) {
@@ -57,30 +59,34 @@ final class SilentNeighbors {
                     .findFirst()
                     // A node that has stopped starts all of its mounts anew.
                     .filter(n -> !run.hasStopped(n.name()))
-                    .ifPresent(n -> add(process, n, failure.words()));
+                    .ifPresent(n -> addIfRestarted(process, n, failure.words()));
         }
     }
 
-    private void add(SharedProcess process, PlannedNode node, String words) {
+    private void addIfRestarted(SharedProcess process, PlannedNode node, String words) {
         List<Placed> cells = run.placedCells().filter(p -> p.node().equals(node)).toList();
-        if (cells.stream().anyMatch(p -> run.touched(p.place()) && ran(process, p))) {
-            // A mount that the run has reloaded well restarts with each later one too.
-            Stream<MountLocation> planned =
-                    cells.stream()
-                            .filter(p ->
-                                    run.touched(p.place())
-                                            ? starts(process, p.mount())
-                                            : ran(process, p))
-                            .map(p -> run.plan().locate(p.mount()))
-                            .filter(mount -> !withFailure.contains(mount));
-            Stream.concat(planned, process.others().stream())
-                    .map(mount -> new DownMount(mount, node.name(), words))
-                    .filter(d -> told.add(d.key()))
-                    .forEach(found::add);
+        boolean restarted =
+                cells.stream().anyMatch(p -> run.touched(p.place()) && wasIn(process, p));
+        if (!restarted) {
+            return;
         }
+        Stream<MountLocation> planned =
+                cells.stream()
+                        .filter(p -> isInAfterRun(process, p))
+                        .map(p -> run.plan().locate(p.mount()))
+                        .filter(mount -> !failedMounts.contains(mount));
+        Stream.concat(planned, process.others().stream())
+                .map(mount -> new DownMount(mount, node.name(), words))
+                .filter(d -> alreadyListed.add(d.key()))
+                .forEach(found::add);
     }
 
-    private boolean ran(SharedProcess process, Placed p) {
+    /// A mount that the run has reloaded well counts too, because each later reload restarts it again.
+    private boolean isInAfterRun(SharedProcess process, Placed p) {
+        return run.touched(p.place()) ? startsIn(process, p.mount()) : wasIn(process, p);
+    }
+
+    private boolean wasIn(SharedProcess process, Placed p) {
         return Optional.ofNullable(p.cell().before())
                 .or(p.mount()::ran)
                 .filter(build -> !run.plan().traits().failed(build))
@@ -88,14 +94,14 @@ final class SilentNeighbors {
                 .isPresent();
     }
 
-    /// Lists the run's own failures of a version, and the earlier ones unless the run has started it well at their node.
+    /// Lists the run's own failures of a version. Adds the earlier ones, unless the run has started it well at their node.
     private List<Failure> failures(SharedProcess process) {
         Set<MountLocation> started =
                 run.plan().mounts().stream()
-                        .filter(m -> starts(process, m))
+                        .filter(m -> startsIn(process, m))
                         .map(run.plan()::locate)
                         .collect(Collectors.toSet());
-        List<FailedReload.At> proved =
+        List<FailedReload.At> goodNodes =
                 succeeded.stream()
                         .filter(s -> started.contains(s.mount()))
                         .map(Success::node)
@@ -104,13 +110,13 @@ final class SilentNeighbors {
         List<Failure> all = new ArrayList<>(process.after(failed).failures());
         process.failures().stream()
                 .filter(f ->
-                        proved.stream()
+                        goodNodes.stream()
                                 .noneMatch(node -> f.node().covers(node.name(), node.asked())))
                 .forEach(all::add);
         return all;
     }
 
-    private boolean starts(SharedProcess process, PlannedMount mount) {
+    private boolean startsIn(SharedProcess process, PlannedMount mount) {
         return process.holds(mount, ReloadPlan.starts(run.plan().choice(), mount));
     }
 }
