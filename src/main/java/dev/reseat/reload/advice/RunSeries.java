@@ -43,6 +43,10 @@ import java.util.stream.Stream;
 /// A run and the earlier ones that it repairs, continues or undoes. Their mounts connect them, so a repair belongs to its move
 /// however the user has started it. Pure.
 ///
+/// Example: a run reloads `docs/`, `files/` and `mail/` one by one, and stops because `docs/` goes down. The next run takes `docs/` back
+/// to v1.0.0. Both have `docs/`, and the first needs attention, so they are one series. Going back gives up `files/`, which has the same
+/// plugin. Only `mail/` is still pending. See `RestAfterGoingBackTest.onlyTheOtherPluginIsContinued`.
+///
 /// @param runs the oldest first; never empty
 public record RunSeries(List<ReloadRun> runs) {
     public RunSeries {
@@ -57,7 +61,7 @@ public record RunSeries(List<ReloadRun> runs) {
     ///
     /// @param before earlier runs of the same cluster and namespace, the oldest first
     public static RunSeries of(List<ReloadRun> before, ReloadRun last) {
-        return ending(ending(related(before, last)).withOtherVersions(before));
+        return lastSeriesOf(lastSeriesOf(linkedByMounts(before, last)).withOtherVersions(before));
     }
 
     /// Like [#of(List, ReloadRun)], with every run on the mounts of the series since it began. A repair shares no mount with the
@@ -72,7 +76,7 @@ public record RunSeries(List<ReloadRun> runs) {
                         .filter(r ->
                                 r.verdict().isPresent()
                                         && !Collections.disjoint(planned(r), mounts));
-        return ending(Stream.concat(since, Stream.of(last)).toList());
+        return lastSeriesOf(Stream.concat(since, Stream.of(last)).toList());
     }
 
     /// Adds the runs that have set another version on mounts of this series since it began. The way back of a canary gives up
@@ -93,8 +97,7 @@ public record RunSeries(List<ReloadRun> runs) {
                 .toList();
     }
 
-    /// Returns the series with which a list of runs ends.
-    private static RunSeries ending(List<ReloadRun> runs) {
+    private static RunSeries lastSeriesOf(List<ReloadRun> runs) {
         List<ReloadRun> series = new ArrayList<>();
         for (ReloadRun run : runs) {
             if (!series.isEmpty() && !new RunSeries(series).continuesWith(run)) {
@@ -107,21 +110,21 @@ public record RunSeries(List<ReloadRun> runs) {
 
     /// Links a run to the earlier ones whose mounts it has reloaded. A mount that it has only found down links nothing, because
     /// another series may have left it so.
-    private static List<ReloadRun> related(List<ReloadRun> before, ReloadRun last) {
-        List<ReloadRun> related = new ArrayList<>(List.of(last));
+    private static List<ReloadRun> linkedByMounts(List<ReloadRun> before, ReloadRun last) {
+        List<ReloadRun> linked = new ArrayList<>(List.of(last));
         Set<MountPath> mounts = planned(last);
         // A step-down names no mounts. It follows the run before it.
-        boolean any = last.plan().stepsDown();
+        boolean linksAnyRun = last.plan().stepsDown();
         for (ReloadRun run : before.reversed()) {
             if (run.verdict().isPresent()
                     && !run.plan().mounts().isEmpty()
-                    && (any || !Collections.disjoint(concerned(run), mounts))) {
-                related.add(run);
+                    && (linksAnyRun || !Collections.disjoint(plannedOrHarmed(run), mounts))) {
+                linked.add(run);
                 mounts.addAll(planned(run));
-                any = false;
+                linksAnyRun = false;
             }
         }
-        return related.reversed();
+        return linked.reversed();
     }
 
     private static Set<MountPath> planned(ReloadRun run) {
@@ -130,7 +133,7 @@ public record RunSeries(List<ReloadRun> runs) {
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
-    private static Set<MountPath> concerned(ReloadRun run) {
+    private static Set<MountPath> plannedOrHarmed(ReloadRun run) {
         Set<MountPath> paths = planned(run);
         List<MountLocation> harmed = new ArrayList<>(Damage.of(run).mounts());
         run.otherMounts().halfStarted().forEach(d -> harmed.add(d.mount()));
@@ -175,7 +178,7 @@ public record RunSeries(List<ReloadRun> runs) {
     private boolean leftWork() {
         Ledger alone = Ledger.of(runs.toArray(ReloadRun[]::new));
         return alone.open().stream().anyMatch(f -> isHere(f.mount()) && !f.doubted())
-                || leavingMounts().isPresent();
+                || lastRunWithPendingMounts().isPresent();
     }
 
     private static boolean setsTheSame(ReloadRun one, ReloadRun other) {
@@ -188,13 +191,13 @@ public record RunSeries(List<ReloadRun> runs) {
     public Set<MountPath> paths() {
         Set<MountPath> paths = new HashSet<>();
         for (ReloadRun run : runs) {
-            paths.addAll(concerned(run));
+            paths.addAll(plannedOrHarmed(run));
             run.plan().connections().forEach(c -> paths.add(c.config().engine()));
         }
         return paths;
     }
 
-    /// Returns the same without the mounts that these runs have only found down, and for which another run is to blame.
+    /// Returns the same without the unplanned mounts that have failed in another run.
     public Set<MountPath> paths(Assessment now) {
         Set<MountLocation> downAtEnd =
                 runs.stream()
@@ -205,14 +208,14 @@ public record RunSeries(List<ReloadRun> runs) {
                         .open()
                         .filter(f ->
                                 !caused(f) && !f.ofNeighbor() && !downAtEnd.contains(f.mount()));
-        Set<MountPath> foreign =
+        Set<MountPath> failedByOtherRuns =
                 Stream.concat(failedBefore(now), later)
                         .filter(f -> isHere(f.mount()) && !f.ofConnection())
                         .map(f -> f.mount().path())
                         .collect(Collectors.toCollection(HashSet::new));
-        runs.forEach(run -> foreign.removeAll(planned(run)));
+        runs.forEach(run -> failedByOtherRuns.removeAll(planned(run)));
         Set<MountPath> own = paths();
-        own.removeAll(foreign);
+        own.removeAll(failedByOtherRuns);
         return own;
     }
 
@@ -222,7 +225,7 @@ public record RunSeries(List<ReloadRun> runs) {
         return now.failures().open().filter(f -> !caused(f) && !f.at().isAfter(begun));
     }
 
-    /// Returns true if a later run has sent a change of the same mounts, or has moved the same database plugin. The steps after
+    /// Returns true if a later run has sent a change of the same mounts, or moved the same database plugin. The steps after
     /// this series could then undo it.
     public boolean overtakenBy(ReloadRun later) {
         if (later.steps().stream().noneMatch(StepState::touched)) {
@@ -256,13 +259,14 @@ public record RunSeries(List<ReloadRun> runs) {
                 && Damage.of(run).none();
     }
 
-    /// Returns true if it can explain why some mounts need attention: one still suffers from its failure, or the last run is recent
-    /// and nobody has set one of them otherwise.
+    /// Returns true if the series can be why some mounts need attention. One of them may still have its failure. Otherwise the last
+    /// run has to be recent, and one of them has to be as the series left it.
     public boolean explains(List<Assessed> mounts, Assessment now) {
         Set<MountLocation> failed = open(now).map(FailedReload::mount).collect(Collectors.toSet());
-        List<Assessed> hit = mounts.stream().filter(a -> failed.contains(a.location())).toList();
-        if (hit.stream().anyMatch(a -> a.down() || a.failed() || a.unknown())
-                || !RestoredFiles.shownBy(hit, now).isEmpty()) {
+        List<Assessed> withOpenFailure =
+                mounts.stream().filter(a -> failed.contains(a.location())).toList();
+        if (withOpenFailure.stream().anyMatch(a -> a.down() || a.failed() || a.unknown())
+                || !RestoredFiles.shownBy(withOpenFailure, now).isEmpty()) {
             return true;
         }
         Instant since = now.snapshot().begunAt().minus(FailedReload.RECENT);
@@ -274,8 +278,8 @@ public record RunSeries(List<ReloadRun> runs) {
         for (ReloadRun run : runs) {
             boolean sent = run.steps().stream().anyMatch(StepState::touched);
             for (PlannedMount then : run.plan().mounts()) {
-                Mount is = byPath.get(then.path());
-                if (sent && is != null && isAsLeft(run.plan(), then, is)) {
+                Mount current = byPath.get(then.path());
+                if (sent && current != null && isAsLeft(run.plan(), then, current)) {
                     return true;
                 }
             }
@@ -295,17 +299,16 @@ public record RunSeries(List<ReloadRun> runs) {
         return runs.stream().anyMatch(r -> r.plan().choice().goesBack());
     }
 
-    /// Returns true if the user has stopped the run that has left mounts to continue with, and all had gone well until then.
+    /// Returns true if the user has stopped the run that has left mounts to continue with. That run must need no attention.
     public boolean stoppedByUser() {
-        return leavingMounts()
+        return lastRunWithPendingMounts()
                 .filter(run -> !AttentionNeeded.after(run))
                 .flatMap(ReloadRun::stopped)
                 .filter(stop -> stop.cause() == ReloadEvent.Cause.PERSON)
                 .isPresent();
     }
 
-    /// Finds the newest run that has left mounts to continue with.
-    private Optional<ReloadRun> leavingMounts() {
+    private Optional<ReloadRun> lastRunWithPendingMounts() {
         return runs.reversed().stream()
                 .filter(r -> stillPending(r).stream().anyMatch(m -> !m.isEmpty()))
                 .findFirst();
@@ -313,7 +316,7 @@ public record RunSeries(List<ReloadRun> runs) {
 
     /// Names the nodes at which mounts are left to continue with. Empty if that is all nodes of their run, or none.
     public List<String> nodesLeft() {
-        ReloadRun run = leavingMounts().orElse(null);
+        ReloadRun run = lastRunWithPendingMounts().orElse(null);
         if (run == null) {
             return List.of();
         }
@@ -335,7 +338,7 @@ public record RunSeries(List<ReloadRun> runs) {
 
     /// Returns the pace of the newest run that has left mounts to continue with. A reload by plugin has none.
     public Optional<Pace> pace() {
-        return leavingMounts()
+        return lastRunWithPendingMounts()
                 .map(r -> r.plan().choice())
                 .filter(c -> c.target() instanceof ReloadTarget.OfMounts)
                 .map(ReloadChoice::pace);
@@ -350,12 +353,12 @@ public record RunSeries(List<ReloadRun> runs) {
         return runs.subList(from, runs.size());
     }
 
-    /// Returns the mounts that a run didn't get to and no later one has taken over, for each of its nodes. Going back gives up
+    /// Returns for each node the mounts that a run didn't get to, and no later one has taken over. Going back gives up
     /// the rest of that plugin, but not that of others.
     public List<BitSet> stillPending(ReloadRun run) {
-        List<Reach> later =
-                after(run).filter(r -> setsTheSame(r, run)).map(Reach::planned).toList();
-        Set<String> givenUp =
+        List<PlannedScope> later =
+                after(run).filter(r -> setsTheSame(r, run)).map(PlannedScope::planned).toList();
+        Set<String> pluginsGivenUp =
                 after(run)
                         .filter(r -> r.plan().choice().goesBack())
                         .flatMap(r -> r.plan().mounts().stream())
@@ -366,25 +369,37 @@ public record RunSeries(List<ReloadRun> runs) {
         ReloadPlan plan = run.plan();
         for (int n = 0; n < plan.nodes().size(); n++) {
             String node = plan.nodes().get(n).name();
-            BitSet rest = new BitSet();
-            rest.set(0, plan.mounts().size());
-            rest.andNot(run.mountsTouchedAt(n));
+            BitSet rest = notSentTo(run, n);
             rest.or(lost);
-            // A failed request isn't passed on, so standbys need it after the repair.
-            boolean behind = !isLast(run) && run.cells().countsOf(n).unknown() > 0;
-            for (int m = 0; behind && m < plan.mounts().size(); m++) {
-                rest.set(m, rest.get(m) || run.behind(new CellRef(m, n)));
-            }
+            rest.or(notPassedOnTo(run, n));
             for (int m = rest.nextSetBit(0); m >= 0; m = rest.nextSetBit(m + 1)) {
-                MountPath path = plan.mounts().get(m).path();
-                rest.set(
-                        m,
-                        !givenUp.contains(plan.mounts().get(m).plugin())
-                                && later.stream().noneMatch(r -> r.has(path, node, plan)));
+                PlannedMount mount = plan.mounts().get(m);
+                if (pluginsGivenUp.contains(mount.plugin())
+                        || later.stream().anyMatch(r -> r.takesOver(mount.path(), node, plan))) {
+                    rest.clear(m);
+                }
             }
             pending.add(rest);
         }
         return pending;
+    }
+
+    private static BitSet notSentTo(ReloadRun run, int node) {
+        BitSet mounts = new BitSet();
+        mounts.set(0, run.plan().mounts().size());
+        mounts.andNot(run.mountsTouchedAt(node));
+        return mounts;
+    }
+
+    /// The server doesn't pass a failed request on, so standbys need it after the repair.
+    private BitSet notPassedOnTo(ReloadRun run, int node) {
+        BitSet mounts = new BitSet();
+        if (!isLast(run) && run.cells().countsOf(node).unknown() > 0) {
+            for (int m = 0; m < run.plan().mounts().size(); m++) {
+                mounts.set(m, run.behind(new CellRef(m, node)));
+            }
+        }
+        return mounts;
     }
 
     /// Finds the mounts that are still only set to their version, by a check after a lost answer.
@@ -455,10 +470,9 @@ public record RunSeries(List<ReloadRun> runs) {
         return runs.stream().dropWhile(r -> !r.plan().id().equals(run.plan().id())).skip(1);
     }
 
-    /// Mounts at the nodes of a run.
-    private record Reach(Set<MountPath> mounts, ReloadPlan plan) {
-        static Reach planned(ReloadRun run) {
-            return new Reach(
+    private record PlannedScope(Set<MountPath> mounts, ReloadPlan plan) {
+        static PlannedScope planned(ReloadRun run) {
+            return new PlannedScope(
                     run.plan().mounts().stream()
                             .map(PlannedMount::path)
                             .collect(Collectors.toSet()),
@@ -466,13 +480,13 @@ public record RunSeries(List<ReloadRun> runs) {
         }
 
         /// A plan that names no nodes takes over from another one of its scope, whichever node is active by then.
-        boolean has(MountPath mount, String node, ReloadPlan earlier) {
-            boolean alike =
+        boolean takesOver(MountPath mount, String node, ReloadPlan earlier) {
+            boolean sameScopeWithoutNodes =
                     plan.choice().nodes().isEmpty()
                             && earlier.choice().nodes().isEmpty()
                             && plan.choice().scope() == earlier.choice().scope();
             return mounts.contains(mount)
-                    && (alike
+                    && (sameScopeWithoutNodes
                             || plan.followsActive()
                             || plan.walksAllNodes()
                             || plan.nodes().stream().anyMatch(n -> n.name().equals(node)));
@@ -484,7 +498,7 @@ public record RunSeries(List<ReloadRun> runs) {
         return runs.stream().anyMatch(r -> r.plan().id().value().equals(failure.run()));
     }
 
-    /// A later failure of a mount replaces the earlier one in the memory, and the user may still follow the earlier run.
+    /// A later failure of a mount replaces the earlier one in the memory. The user may still follow the earlier run.
     public boolean causedOrLater(FailedReload failure) {
         return caused(failure) || last().endedAt().filter(failure.at()::isAfter).isPresent();
     }

@@ -32,6 +32,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the version to which a mount can return after a reload. Pure.
+///
+/// Example: a move takes three mounts from v1.0.0 to v2.0.0. It reloads `docs-0/`, sets the version of `docs-1/`, and then stops.
+/// `docs-1/` still runs v1.0.0, but would start v2.0.0 at its next restart. So both go back to v1.0.0, and `docs-2/` needs nothing.
+/// See `MoveTest.aMountThatWasSetAndNotReloadedGoesBackToo`.
 public final class WayBack {
     private static final Comparator<To> ORDER =
             Comparator.comparing((To to) -> Objects.requireNonNullElse(to.version(), ""))
@@ -112,7 +116,7 @@ public final class WayBack {
                 .collect(Collectors.toSet());
     }
 
-    /// Returns the mounts of a plan that somebody else has set to another version since the earlier runs of its move.
+    /// Returns the planned mounts that somebody else has set to another version since the move's earlier runs.
     public static List<PlannedMount> overwritten(ReloadPlan plan) {
         Map<MountPath, PlannedMount> earlier = new HashMap<>();
         plan.choice().earlier().forEach(m -> earlier.put(m.path(), m));
@@ -131,17 +135,10 @@ public final class WayBack {
         return !ours.contains(ReloadPlan.startsBefore(now));
     }
 
-    /// Returns the mounts that can go back after a run: those that its move set or changed, and those that are down since. Once the
-    /// user has gone back, only those that are still set to the version that was given up.
+    /// Returns the mounts that can go back after a run. These are the moved mounts, and those that are down since. Once the
+    /// user has gone back, only mounts count that are still set to the abandoned version.
     public static Map<To, Set<MountPath>> after(RunSeries series, Assessment now) {
         Map<To, Set<MountPath>> ways = new TreeMap<>(ORDER);
-        // Only the plan that changed versions records the pin change. Repairs don't.
-        ReloadPlan plan =
-                series.runs().stream()
-                        .map(ReloadRun::plan)
-                        .filter(p -> p.choice().changesVersions())
-                        .findFirst()
-                        .orElse(series.last().plan());
         Optional<Catalog> catalog = now.snapshot().catalog().known();
         if (catalog.isEmpty()) {
             return ways;
@@ -150,71 +147,114 @@ public final class WayBack {
             addStillSet(ways, series, now, catalog.get());
             return ways;
         }
+        Replaced replaced = addMoved(ways, series, now, catalog.get());
+        addDownSince(ways, series, now, catalog.get(), replaced);
+        return ways;
+    }
 
-        Map<Start, PluginBuild> replaced = new HashMap<>();
-        Map<String, To> pins = new HashMap<>();
-        Map<MountPath, PluginBuild> setTo = new HashMap<>();
+    /// The builds and pins that a move has replaced.
+    ///
+    /// @param builds has the build before the move, for each version that a moved mount was given or set to
+    /// @param pins restores the pin of each plugin
+    private record Replaced(Map<PluginVersion, PluginBuild> builds, Map<String, To> pins) {}
+
+    private static Replaced addMoved(
+            Map<To, Set<MountPath>> ways, RunSeries series, Assessment now, Catalog catalog) {
+        ReloadPlan plan = planOfMove(series);
+        Replaced replaced = new Replaced(new HashMap<>(), new HashMap<>());
+        Map<MountPath, PluginBuild> setToWhileDown = new HashMap<>();
         FailedReplacement.of(series, now)
-                .forEach(move -> move.mounts().forEach(m -> setTo.put(m, move.left().build())));
+                .forEach(move ->
+                        move.mounts().forEach(m -> setToWhileDown.put(m, move.left().build())));
         for (PlannedMount planned : moved(series)) {
             PluginBuild before = planned.before();
             if (FailedReplacement.ranNothing(planned)) {
-                before = setTo.getOrDefault(planned.path(), before);
+                before = setToWhileDown.getOrDefault(planned.path(), before);
             }
             Optional<String> to = newVersion(plan, planned);
-            if (before != null && to.isPresent()) {
-                replaced.put(new Start(planned.plugin(), to.get()), before);
-                replaced.putIfAbsent(
-                        new Start(planned.plugin(), planned.configuredVersion()), before);
-                Mount is = now.mount(planned.path()).map(Assessed::mount).orElse(null);
-                if (is == null || !is.accessor().equals(planned.accessor())) {
-                    continue;
-                }
-                boolean set = plan.choice().pinning() == Pinning.SET;
-                if (restoresPin(catalog.get(), plan.choice(), planned)
-                        && catalog.get().pin(is).isPresent() == set) {
-                    To pin =
-                            set
-                                    ? new To(null, Pinning.REMOVE)
-                                    : new To(planned.pinned(), Pinning.SET);
-                    pins.put(planned.plugin(), pin);
-                    add(ways, pin, is);
-                } else if (wasLatest(catalog.get(), planned) && !is.followsLatest()) {
-                    add(ways, new To(Mount.LATEST, Pinning.KEEP), is);
-                } else {
-                    add(ways, catalog.get(), is, before);
-                }
+            if (before == null || to.isEmpty()) {
+                continue;
+            }
+            replaced.builds().put(new PluginVersion(planned.plugin(), to.get()), before);
+            replaced.builds()
+                    .putIfAbsent(
+                            new PluginVersion(planned.plugin(), planned.configuredVersion()),
+                            before);
+            Mount current = now.mount(planned.path()).map(Assessed::mount).orElse(null);
+            if (current == null || !current.accessor().equals(planned.accessor())) {
+                continue;
+            }
+            Optional<To> byPin = backByPin(catalog, plan.choice(), planned, current);
+            if (byPin.isPresent()) {
+                replaced.pins().put(planned.plugin(), byPin.get());
+                add(ways, byPin.get(), current);
+            } else if (wasLatest(catalog, planned) && !current.followsLatest()) {
+                add(ways, new To(Mount.LATEST, Pinning.KEEP), current);
+            } else {
+                add(ways, catalog, current, before);
             }
         }
-        List<ReloadEvent.DownMount> surveyed = series.last().otherMounts().down();
-        List<ReloadEvent.DownMount> down = new ArrayList<>(surveyed);
+        return replaced;
+    }
+
+    /// Only the plan that changed versions records the pin change. Repairs don't.
+    private static ReloadPlan planOfMove(RunSeries series) {
+        return series.runs().stream()
+                .map(ReloadRun::plan)
+                .filter(p -> p.choice().changesVersions())
+                .findFirst()
+                .orElse(series.last().plan());
+    }
+
+    /// Undoes the move's change of a pin, if that change still stands and undoing it brings the earlier build back.
+    private static Optional<To> backByPin(
+            Catalog catalog, ReloadChoice choice, PlannedMount planned, Mount current) {
+        boolean moveSetPin = choice.pinning() == Pinning.SET;
+        if (restoresPin(catalog, choice, planned)
+                && catalog.pin(current).isPresent() == moveSetPin) {
+            return Optional.of(
+                    moveSetPin
+                            ? new To(null, Pinning.REMOVE)
+                            : new To(planned.pinned(), Pinning.SET));
+        }
+        return Optional.empty();
+    }
+
+    /// Adds the other mounts that the last run, or a check after it, has found down.
+    private static void addDownSince(
+            Map<To, Set<MountPath>> ways,
+            RunSeries series,
+            Assessment now,
+            Catalog catalog,
+            Replaced replaced) {
+        List<ReloadEvent.DownMount> downInRun = series.last().otherMounts().down();
+        List<ReloadEvent.DownMount> down = new ArrayList<>(downInRun);
         Set<MountPath> ofSeries = series.paths(now);
-        Set<MountPath> own =
+        Set<MountPath> movedPaths =
                 moved(series).stream().map(PlannedMount::path).collect(Collectors.toSet());
         series.last().checkedAgain().stream()
                 .flatMap(check -> check.down().stream())
-                .filter(d -> !own.contains(d.mount().path()))
+                .filter(d -> !movedPaths.contains(d.mount().path()))
                 .forEach(down::add);
         for (ReloadEvent.DownMount d : down) {
             if (!series.isHere(d.mount()) || !ofSeries.contains(d.mount().path())) {
                 continue;
             }
-            Mount is = now.mount(d.mount().path()).map(Assessed::mount).orElse(null);
-            if (is == null) {
+            Mount current = now.mount(d.mount().path()).map(Assessed::mount).orElse(null);
+            if (current == null) {
                 continue;
             }
-            if (pins.containsKey(is.plugin())) {
-                add(ways, pins.get(is.plugin()), is);
+            To byPin = replaced.pins().get(current.plugin());
+            if (byPin != null) {
+                add(ways, byPin, current);
             } else {
-                PluginBuild before = before(catalog.get(), is, replaced);
-                // Only a mount of the moved plugin can have gone down after the run because of its
-                // move.
-                if (surveyed.contains(d) || replaced.containsValue(before)) {
-                    add(ways, catalog.get(), is, before);
+                PluginBuild before = buildToReturnTo(catalog, current, replaced.builds());
+                // After the run, the move can have taken down only mounts of its own plugin.
+                if (downInRun.contains(d) || replaced.builds().containsValue(before)) {
+                    add(ways, catalog, current, before);
                 }
             }
         }
-        return ways;
     }
 
     /// A mount that was set to the version before its move began would start it at the next restart.
@@ -235,26 +275,25 @@ public final class WayBack {
                     && !reloaded.contains(then.path())) {
                 now.mount(then.path())
                         .map(Assessed::mount)
-                        .filter(is -> is.configuredVersion().equals(to.version()))
-                        .filter(is -> Objects.equals(is.running(), then.before()))
-                        .ifPresent(is -> add(ways, catalog, is, then.before()));
+                        .filter(current -> current.configuredVersion().equals(to.version()))
+                        .filter(current -> Objects.equals(current.running(), then.before()))
+                        .ifPresent(current -> add(ways, catalog, current, then.before()));
             }
         }
     }
 
-    /// A plugin with the version that a mount is set to.
-    private record Start(String plugin, String version) {}
+    private record PluginVersion(String plugin, String version) {}
 
     /// A mount that isn't set to what it runs can return to that. One that ran the bad version already returns to what that
     /// version replaced elsewhere.
-    private static @Nullable PluginBuild before(
-            Catalog catalog, Mount mount, Map<Start, PluginBuild> replaced) {
+    private static @Nullable PluginBuild buildToReturnTo(
+            Catalog catalog, Mount mount, Map<PluginVersion, PluginBuild> replaced) {
         PluginBuild running = mount.running();
         String set =
                 catalog.resolved(mount.path().type(), mount.plugin(), mount.configuredVersion());
         return running != null && !running.blank() && !running.version().equals(set)
                 ? running
-                : replaced.get(new Start(mount.plugin(), set));
+                : replaced.get(new PluginVersion(mount.plugin(), set));
     }
 
     /// Returns true if a mount was set to `latest`, and that still stands for what it ran.
@@ -270,7 +309,7 @@ public final class WayBack {
             Catalog catalog,
             Mount mount,
             @Nullable PluginBuild before) {
-        if (before != null && leads(catalog, mount, before)) {
+        if (before != null && canReturnTo(catalog, mount, before)) {
             add(ways, new To(before.version(), Pinning.KEEP), mount);
         }
     }
@@ -279,7 +318,7 @@ public final class WayBack {
         ways.computeIfAbsent(to, _ -> new TreeSet<>()).add(mount.path());
     }
 
-    /// Returns true if a plan sets or removes a pin, and the mount starts the same as before once that is undone.
+    /// Returns true if a plan sets or removes a pin, and undoing that brings the mount's earlier build back.
     public static boolean restoresPin(Catalog catalog, ReloadChoice choice, PlannedMount mount) {
         boolean set = choice.pinning() == Pinning.SET;
         return (set || (choice.changesPin(mount.pinned()) && choice.version() == null))
@@ -296,11 +335,11 @@ public final class WayBack {
         return now.snapshot()
                 .catalog()
                 .known()
-                .filter(c -> leads(c, mount, build))
+                .filter(c -> canReturnTo(c, mount, build))
                 .map(_ -> build.version());
     }
 
-    private static boolean leads(Catalog catalog, Mount mount, PluginBuild before) {
+    private static boolean canReturnTo(Catalog catalog, Mount mount, PluginBuild before) {
         String next =
                 catalog.pin(mount).map(Catalog.Pin::version).orElse(mount.configuredVersion());
         return !before.version().equals(catalog.resolved(mount.path().type(), mount.plugin(), next))
