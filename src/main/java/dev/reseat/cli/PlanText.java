@@ -11,6 +11,7 @@ import dev.reseat.reload.RunName;
 import dev.reseat.reload.ScopeText;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.StepText;
+import dev.reseat.reload.shell.CopyScript;
 import dev.reseat.session.Scope;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -110,8 +111,10 @@ final class PlanText {
     }
 
     /// Formats checks, the gravest first. Only the risks are called warnings, as only they are yellow in the window.
+    /// Commands that copy files come last, because their length would hide a check below them.
     static List<Output.StyledText> lines(List<Check> checks) {
         List<Output.StyledText> lines = new ArrayList<>();
+        List<String> copying = new ArrayList<>();
         Comparator<Check> gravest = Comparator.comparing(PlanText::level).reversed();
         for (Check check : checks.stream().sorted(gravest).toList()) {
             Tone tone =
@@ -124,12 +127,23 @@ final class PlanText {
                     "  %-7s  %s [%s]"
                             .formatted(EnumOptions.of(level(check)), check.text(), check.code());
             lines.add(new Output.StyledText(tone, text));
-            check.command()
-                    .lines()
-                    .forEach(line ->
-                            lines.add(new Output.StyledText(Tone.PLAIN, "             " + line)));
+            if (CopyScript.copies(check.command())) {
+                copying.add(check.command());
+            } else {
+                lines.addAll(indented(check.command()));
+            }
+        }
+        if (!copying.isEmpty()) {
+            lines.add(new Output.StyledText(Tone.PLAIN, "Commands that copy the files"));
+            lines.addAll(indented(CopyScript.joined(copying)));
         }
         return lines;
+    }
+
+    private static List<Output.StyledText> indented(String command) {
+        return command.lines()
+                .map(line -> new Output.StyledText(Tone.PLAIN, "             " + line))
+                .toList();
     }
 
     private static Check.Level level(Check check) {

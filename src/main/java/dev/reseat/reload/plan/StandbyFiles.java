@@ -7,6 +7,7 @@ import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RiskKind;
+import dev.reseat.reload.shell.CopyScript;
 import dev.reseat.reload.shell.FileCommands;
 import dev.reseat.reload.shell.PodCommands;
 import dev.reseat.text.Plurals;
@@ -32,7 +33,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Names the nodes that need a new program although they run no plugins. The one that becomes active starts each mount from its
@@ -367,10 +367,7 @@ final class StandbyFiles {
     }
 
     private String commands(ReloadPlan plan, Set<Plugin> programs) {
-        return programs.stream()
-                .map(p -> command(plan, p, standbys))
-                .filter(command -> !command.isEmpty())
-                .collect(Collectors.joining(";\n"));
+        return CopyScript.joined(programs.stream().map(p -> command(plan, p, standbys)).toList());
     }
 
     private String file(Plugin row) {
@@ -409,7 +406,7 @@ final class StandbyFiles {
             return comparison(plan, row);
         }
         return folder(row)
-                .map(folder -> FileCommands.copyFolder(folder, row.build(), nodes))
-                .orElseGet(() -> FileCommands.copy(file(row), row.build(), nodes));
+                .map(folder -> CopyScript.ofFolder(folder, row.build(), nodes))
+                .orElseGet(() -> CopyScript.ofFile(file(row), row.build(), nodes));
     }
 }

@@ -1,11 +1,15 @@
 package dev.reseat.reload.plan;
 
+import static dev.reseat.reload.plan.FakeHosts.BUILD;
+import static dev.reseat.reload.plan.FakeHosts.ROW;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.reseat.fakes.Example;
-import dev.reseat.fakes.Plans;
+import dev.reseat.reload.shell.CopyScript;
+import dev.reseat.reload.shell.FileCommands;
 import dev.reseat.reload.shell.PodCommands;
 import dev.reseat.servers.ToolRun;
 import dev.reseat.vault.address.Tunnel;
@@ -15,7 +19,6 @@ import dev.reseat.vault.plugins.PluginBuild;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,198 +31,199 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Runs a plan's commands for files. Each host is a folder, and `docs` is the program.
+/// Runs a plan's commands for files, with `docs` as the program. [CopyRuleTest] holds which files the loop replaces.
 @EnabledOnOs(OS.LINUX)
 class CommandsInAShellTest {
-    /// Has the sum of the line `right`.
-    private static final PluginBuild BUILD =
-            new PluginBuild(
-                    Plans.NEW.version(),
-                    "55c97802b397ef4da0d8e2ecf4a8fa33c1f4755da0eacec54c62cacbbcfd9713");
-
-    private static final Plugin ROW = Example.row("docs/", "docs", BUILD);
+    private static final String GOOD = "right 750 vault:vault";
 
     @TempDir private Path folder;
+    private FakeHosts hosts;
 
-    /// Only root could change a real owner. So the stand-ins keep it in a file beside the program, which a rename takes along.
     @BeforeEach
     void setUp() throws IOException {
-        sh("mkdir bin active bao-1 bao-2");
-        standIn("ssh", "cd \"../$1\" && sh -c \"$2\"");
-        standIn(
-                "scp",
-                "to=../${3%%:*}/${3#*:}; cp -p \"$2\" \"$to\" && echo root:root > \"$to.owner\" && echo \"copied to ${3%%:*}\"");
-        standIn(
-                "chown",
-                "[ \"$2\" != '?' ] && chmod g-s \"$3\" && printf '%s\\n' \"$2\" > \"$3.owner\"");
-        standIn("mv", "command -p mv \"$1\" \"$2\" && command -p mv \"$1.owner\" \"$2.owner\"");
-        standIn(
-                "stat",
-                """
-                for file; do :; done
-                owner=$(cat "$file.owner") || exit
-                case $2:$owner in *%G:[0-9]*) owner=UNKNOWN:UNKNOWN;; *%g:[a-z]*) owner=998:998;; esac
-                printf '%s:%s\\n' "$(command -p stat -c %a "$file")" "$owner"
-                """);
-        put("active", "right", 750, "vault:vault");
+        hosts = new FakeHosts(folder, "root");
+        hosts.put("active/docs", "right", "750", "vault:vault");
     }
 
-    private void standIn(String name, String script) throws IOException {
-        Path file = Files.writeString(folder.resolve("bin").resolve(name), "#!/bin/sh\n" + script);
-        assertTrue(file.toFile().setExecutable(true));
+    private static String loop(String file) {
+        return StandbyFilesTest.files(ROW, file).command();
     }
 
-    private ToolRun sh(String script) {
-        return ToolRun.of(
-                List.of("sh", "-c", "cd \"$0\" || exit; " + script, folder.toString()),
-                Map.of(),
-                Duration.ofMinutes(1));
+    private ToolRun copy() throws IOException {
+        return hosts.paste(loop("docs"));
     }
 
-    private void put(String host, String content, int mode, String owner) throws IOException {
-        Files.writeString(folder.resolve(host + "/docs"), content + "\n");
-        Files.writeString(folder.resolve(host + "/docs.owner"), owner + "\n");
-        sh("chmod %s %s/docs".formatted(mode, host));
-    }
+    @ParameterizedTest
+    @ValueSource(strings = {"sh", "sh -eu", "bash -euo pipefail", "zsh -f -eu", "busybox sh -eu"})
+    void aRightFileIsLeftAloneAndAMissingOneIsCopied(String shell) throws IOException {
+        needs(shell);
+        hosts.put("bao-1/docs", "right", "750", "vault:vault");
 
-    private String fileOn(String host) {
-        return sh("cd " + host + "; cat docs; stat -c %a docs; cat docs.owner")
-                .out()
-                .strip()
-                .replace('\n', ' ');
-    }
+        ToolRun run = hosts.paste(loop("docs"), shell + " < \"$0\"");
 
-    private ToolRun paste(String commands) {
-        return sh(
-                "PATH=$PWD/bin:$PATH; cd active; "
-                        + commands.replace("PLUGIN_DIRECTORY", ".").replace("SSH_HOST_OF_", ""));
-    }
-
-    private ToolRun copy() {
-        return paste(StandbyFilesTest.files(ROW, "docs").command());
-    }
-
-    @Test
-    void aRightFileIsLeftAloneAndAMissingOneIsCopied() throws IOException {
-        put("bao-1", "right", 750, "vault:vault");
-
-        ToolRun run = copy();
-
-        assertFalse(
-                run.out().contains("copied to bao-1") || run.out().contains("WARNING"), run::out);
-        assertEquals("right 750 vault:vault", fileOn("bao-2"));
+        assertFalse(run.out().matches("(?s).*(sent to bao-1|WARNING|terminal).*"), run::out);
+        assertEquals(GOOD, hosts.file("bao-2/docs"));
         assertEquals("", run.err());
         assertEquals(0, run.exit());
     }
 
+    private void needs(String shell) throws IOException {
+        String program = shell.split(" ", -1)[0];
+        assumeTrue(hosts.paste("command -v " + program).exit() == 0, program + " isn't installed");
+    }
+
+    /// The first original is wrong. What follows the commands shows whether the shell has gone on.
     @ParameterizedTest
     @CsvSource({
-        "wrong, 750, vault:vault",
-        "right, 700, vault:vault",
-        "right, 750, root:vault",
-        "right, 750, vault:root"
+        "sh, true",
+        "sh -eu, false",
+        "bash -euo pipefail, false",
+        "bash --norc -i, true",
+        "bash --norc -eu -i, true",
+        "zsh -f -eu -i +Z, true"
     })
-    void anyDifferenceIsMended(String content, int mode, String owner) throws IOException {
-        put("bao-1", content, mode, owner);
+    void aBadFileStopsNeitherTheOthersNorATerminal(String shell, boolean goesOn)
+            throws IOException {
+        needs(shell);
+        hosts.put("active/bad", "wrong", "750", "vault:vault");
+        String both = CopyScript.joined(List.of(loop("bad"), loop("docs")));
 
-        copy();
+        ToolRun run = hosts.paste(both + "\necho \"ended with $?\"", shell + " < \"$0\"");
 
-        assertEquals("right 750 vault:vault", fileOn("bao-1"));
+        assertEquals("missing", hosts.file("bao-2/bad"));
+        assertEquals(GOOD, hosts.file("bao-2/docs"));
+        assertEquals(goesOn, run.out().contains("ended with 1"), run::out);
+        assertEquals(goesOn ? 0 : 1, run.exit());
+    }
+
+    @Test
+    void aHostThatCannotBeReachedStopsNoOtherAndFails() throws IOException {
+        Files.delete(folder.resolve("bao-1"));
+
+        ToolRun run = copy();
+
+        assertTrue(run.out().contains("WARNING: not copied: the check of docs on bao-1"), run::out);
+        assertEquals(GOOD, hosts.file("bao-2/docs"));
+        assertEquals(1, run.exit());
+    }
+
+    @Test
+    void aFileWhoseSumCannotBeComputedIsKept() throws IOException {
+        hosts.standIn("sha256sum", "[ \"$1\" = -c ] && command -p sha256sum -c");
+        hosts.put("bao-1/docs", "right", "755", "vault:vault");
+
+        assertEquals(1, copy().exit());
+        assertEquals("right 755 vault:vault", hosts.file("bao-1/docs"));
+    }
+
+    @Test
+    void aCopyThatArrivesDamagedReplacesNothing() throws IOException {
+        hosts.standIn("scp", "echo righ > \"../${3%%:*}/${3#*:}\"");
+        hosts.put("bao-1/docs", "older", "750", "vault:vault");
+
+        assertEquals(1, copy().exit());
+        assertEquals("older 750 vault:vault", hosts.file("bao-1/docs"));
+    }
+
+    @Test
+    void aWrongDirectoryCopiesNothingFromThePresentOne() throws IOException {
+        ToolRun run = hosts.paste(loop("docs").replace("PLUGIN_DIRECTORY", "nowhere"));
+
+        assertEquals("", run.out());
+        assertEquals(1, run.exit());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"4711:4711", "corp\\tools:domain users", "it's:$(exit)"})
     void anyOwnerArrivesAsItIs(String owner) throws IOException {
-        put("active", "right", 750, owner);
+        hosts.put("active/docs", "right", "750", owner);
+        hosts.put("bao-1/docs", "right", "700", "root:root");
 
         copy();
 
-        assertEquals("right 750 " + owner, fileOn("bao-1"));
+        assertEquals("right 750 " + owner, hosts.file("bao-1/docs"));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"chown", "stat"})
-    void ifAToolFailsTheCopyGoesOnWithAWarning(String tool) throws IOException {
-        standIn(tool, "exit 1");
-        put("bao-1", "right", 700, "root:root");
+    @Test
+    void withoutStatOnlyAMissingFileIsCopiedAndBothGetAWarning() throws IOException {
+        hosts.standIn("stat", "exit 1");
+        hosts.put("bao-1/docs", "right", "700", "vault:vault");
 
         ToolRun run = copy();
 
-        assertEquals("right 750 root:root", fileOn("bao-1"));
-        assertTrue(run.out().contains("WARNING: check the owner"), run::out);
+        assertEquals("right 700 vault:vault", hosts.file("bao-1/docs"));
+        assertEquals("right 750 root:root", hosts.file("bao-2/docs"));
+        assertTrue(run.out().matches("(?s).*WARNING: kept.*WARNING: check the owner.*"), run::out);
         assertEquals(0, run.exit());
     }
 
     @Test
     void theModeOutlastsTheChangeOfOwner() throws IOException {
-        put("active", "right", 2750, "vault:vault");
+        hosts.put("active/docs", "right", "2750", "vault:vault");
 
         copy();
 
-        assertEquals("right 2750 vault:vault", fileOn("bao-1"));
-    }
-
-    @Test
-    void aWrongOriginalReplacesNothing() throws IOException {
-        put("active", "wrong", 755, "vault:vault");
-        put("bao-1", "right", 750, "vault:vault");
-
-        assertEquals(1, copy().exit());
-        assertEquals("right 750 vault:vault", fileOn("bao-1"));
-    }
-
-    @Test
-    void filesThatAreAlikeButNotExecutableGetAWarning() throws IOException {
-        for (String host : List.of("active", "bao-1", "bao-2")) {
-            put(host, "right", 644, "vault:vault");
-        }
-
-        assertTrue(copy().out().contains("not executable"));
+        assertEquals("right 2750 vault:vault", hosts.file("bao-1/docs"));
     }
 
     @Test
     void withoutASumNoFileCountsAsRight() throws IOException {
-        put("bao-1", "wrong", 750, "vault:vault");
+        hosts.put("bao-1/docs", "wrong", "750", "vault:vault");
         Plugin row = Example.row("docs/", "docs", new PluginBuild(BUILD.version(), ""));
 
-        paste(StandbyFilesTest.files(row, "docs").command());
+        hosts.paste(StandbyFilesTest.files(row, "docs").command());
 
-        assertEquals("right 750 vault:vault", fileOn("bao-1"));
+        assertEquals(GOOD, hosts.file("bao-1/docs"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"docs_2.0.0_linux_amd64", ".runtime/docs_2.0.0_linux_amd64"})
+    void aReleaseArrivesWithItsWholeFolderAlsoBesideAFile(String release) throws IOException {
+        hosts.put("active/" + release + "/docs", "right", "750", "vault:vault");
+        String both = CopyScript.joined(List.of(loop(release + "/docs"), loop("docs")));
+
+        assertEquals(0, hosts.paste(both).exit());
+        assertEquals(GOOD, hosts.file("bao-2/" + release + "/docs"));
+        assertEquals(GOOD, hosts.file("bao-2/docs"));
     }
 
     @Test
-    void aReleaseArrivesWithItsWholeFolder() {
-        String release = "docs_2.0.0_linux_amd64";
-        sh("cd active; mkdir %1$s; cp -p docs docs.owner %1$s".formatted(release));
+    void joinedCommandsEachRunByThemselves() throws IOException {
+        String compare = FileCommands.compare("docs", BUILD).orElseThrow();
+        String first = CopyScript.ofFile("docs", BUILD, List.of("bao-1"));
+        String second = CopyScript.ofFile("docs", BUILD, List.of("bao-2"));
 
-        assertEquals(0, paste(StandbyFilesTest.files(ROW, release + "/docs").command()).exit());
-        assertEquals("right 750 vault:vault", fileOn("bao-2/" + release));
+        ToolRun run = hosts.paste(CopyScript.joined(List.of(first, compare, "", second)));
+
+        assertEquals(0, run.exit(), run::err);
+        assertEquals(GOOD, hosts.file("bao-1/docs"));
+        assertEquals(GOOD, hosts.file("bao-2/docs"));
     }
 
     @ParameterizedTest
     @CsvSource({"right, 755, 0", "right, 644, 0", "wrong, 755, 1", "wrong, 644, 1"})
-    void theSumDecidesAComparisonAlsoOnOneLine(String content, int mode, int exit)
+    void theSumDecidesAComparisonAlsoOnOneLine(String content, String mode, int exit)
             throws IOException {
-        put("active", content, mode, "vault:vault");
+        hosts.put("active/docs", content, mode, "vault:vault");
         Catalog catalog = new Catalog(List.of(ROW), List.of()).with(Map.of(ROW, "docs"), Set.of());
         String commands =
                 FileChecks.comparison(
                         CheckedPlans.tuned(Example.VAULT_1_20).withCatalog(Example.known(catalog)),
                         ROW);
 
-        assertEquals(exit, paste(commands).exit());
-        assertEquals(exit, paste(commands.replaceAll("\\s+", " ")).exit());
+        assertEquals(exit, hosts.paste(commands).exit());
+        assertEquals(exit, hosts.paste(commands.replaceAll("\\s+", " ")).exit());
     }
 
     @Test
     void theCommandsForPodsPrintTheSameOnOneLine() throws IOException {
-        standIn("kubectl", "shift 7; \"$@\"");
+        hosts.standIn("kubectl", "shift 7; \"$@\"");
         String commands =
                 new PodCommands(new Tunnel.Kubernetes("prod", "vault", "bao-0"))
                         .checksum(List.of(Example.address("bao-0")), "docs", "abc");
 
         String sums = "abc  expected\n" + BUILD.sha256() + "  docs\n";
-        assertEquals(sums, paste(commands).out());
-        assertEquals(sums, paste(commands.replace('\n', ' ')).out());
+        assertEquals(sums, hosts.paste(commands).out());
+        assertEquals(sums, hosts.paste(commands.replace('\n', ' ')).out());
     }
 }

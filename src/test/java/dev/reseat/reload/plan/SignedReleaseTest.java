@@ -47,7 +47,7 @@ class SignedReleaseTest {
                         withCommand(CheckedPlans.tuned(Example.VAULT_1_20), FOLDER + "/docs"));
         Check needs = only(plan, Code.NEEDS_FILE, "whole folder " + FOLDER);
         assertTrue(needs.text().contains("can’t become active"), needs::text);
-        assertTrue(needs.command().contains("tar -cf - " + FOLDER + " |"), needs::command);
+        assertTrue(needs.command().contains("copy_folder " + FOLDER + "/docs "), needs::command);
         assertSays(plan, Level.NOTE, Code.NO_REHEARSAL, "signed release");
     }
 

@@ -53,11 +53,9 @@ class StandbyFilesTest {
                         + "…), or the mounts go down when the active node changes. Reseat can’t check that.",
                 check.text());
         assertTrue(
-                check.command().contains("for host in SSH_HOST_OF_bao-1 SSH_HOST_OF_bao-2; do"),
+                check.command().contains("\nset -- SSH_HOST_OF_bao-1 SSH_HOST_OF_bao-2\n"),
                 check::command);
-        assertTrue(
-                check.command().contains("echo \"" + sha + "  docs_v2.new\" | sha256sum -c"),
-                check::command);
+        assertTrue(check.command().contains("\ncopy_file docs_v2 '" + sha + "'"), check::command);
     }
 
     /// Without `sys/ha-status`, only the active node is known.
@@ -77,7 +75,7 @@ class StandbyFilesTest {
                 "Every other node needs docs v2.0.0 too");
         assertTrue(
                 CheckedPlans.local(one).checks().stream()
-                        .anyMatch(c -> c.command().contains("in SSH_HOSTS_OF_THE_STANDBYS; do")));
+                        .anyMatch(c -> c.command().contains("set -- SSH_HOSTS_OF_THE_STANDBYS")));
     }
 
     /// Name and sum come from the server, and the user pastes the command into a shell.
@@ -85,7 +83,7 @@ class StandbyFilesTest {
     void noTextOfTheServerRunsInTheShell() {
         Check check = files("docs;reboot");
 
-        assertTrue(check.command().contains("scp -p FILE "), check::command);
+        assertTrue(check.command().contains("copy_file FILE '"), check::command);
         assertTrue(!check.command().contains("reboot"), check::command);
 
         PluginBuild odd = new PluginBuild(Plans.NEW.version(), "$(reboot)");

@@ -4,6 +4,7 @@ import dev.reseat.reload.Check;
 import dev.reseat.reload.LeftOut;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.StepText;
+import dev.reseat.reload.shell.CopyScript;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.kit.card.TextLine;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Says what the user should know about a plan, as cards. Pure.
@@ -168,9 +168,9 @@ public final class PlanCards {
     }
 
     /// Offers the commands of all checks with one link, after the last check that has any.
-    private static TextLine[] warnings(String id, List<Check> checks) {
+    static TextLine[] warnings(String id, List<Check> checks) {
         List<Check> helped = checks.stream().filter(c -> !c.command().isEmpty()).toList();
-        String commands = helped.stream().map(Check::command).collect(Collectors.joining(";\n"));
+        String commands = CopyScript.joined(helped.stream().map(Check::command).toList());
         Action copy = Action.copy(id + "-copy", commands).named(Messages.text("reload.check.copy"));
         return checks.stream()
                 .map(c ->

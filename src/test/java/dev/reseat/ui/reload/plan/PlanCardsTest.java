@@ -19,6 +19,7 @@ import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.reload.rehearsal.TrialText;
+import dev.reseat.reload.shell.CopyScript;
 import dev.reseat.session.RehearsedVersions;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
@@ -39,8 +40,11 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PlanCardsTest {
     private static final VaultFailure DENIED =
@@ -302,5 +306,56 @@ class PlanCardsTest {
         assertEquals(
                 List.of(TextLine.Mark.WARNING, TextLine.Mark.MUTED),
                 PlanCards.lasting("id", checks).lines().stream().map(TextLine::mark).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"fork/exec /q/docs: permission denied, 1", "too many open files, 2"})
+    void theCardOfASecondNodeAsksForTheOthersOnlyForAnotherCause(String second, int times) {
+        List<String> errors = List.of("fork/exec /p/docs: permission denied", second);
+        RehearsalResult result =
+                Trials.of(
+                        plan("auth/corp"),
+                        n -> n < 2 ? new RehearsalResult.WouldFail(errors.get(n)) : new Starts());
+        ReloadPlan plan = informed(result);
+
+        List<String> cures =
+                new RehearsalCards(plan, known(plan, result), () -> {}, _ -> Optional.empty())
+                        .all().stream().limit(2).map(card -> texts(card).getFirst()).toList();
+
+        assertEquals(
+                times,
+                cures.stream().filter(c -> c.contains("other nodes")).count(),
+                cures::toString);
+    }
+
+    private static String copied(String... commands) {
+        Check[] checks =
+                Stream.of(commands)
+                        .map(c ->
+                                new Check(Check.Level.NOTE, Check.Code.NEEDS_FILE, List.of(), c, c))
+                        .toArray(Check[]::new);
+        return PlanCards.warnings("risks", List.of(checks))[checks.length - 1]
+                .actions()
+                .getFirst()
+                .about();
+    }
+
+    /// Otherwise the first command would swallow the second, if a script joins the lines.
+    @Test
+    void copyCommandsEndsEachCommandButTheLast() {
+        assertEquals("echo a;\necho b", copied("echo a", "echo b"));
+    }
+
+    @Test
+    void copyCommandsHasOneLoopForTheFilesOfAllChecks() {
+        List<String> nodes = List.of("bao-1");
+
+        String commands =
+                copied(
+                        CopyScript.ofFile("docs", Plans.NEW, nodes),
+                        CopyScript.ofFile("sso", Plans.NEW, nodes));
+
+        assertEquals(1, commands.lines().filter(line -> line.contains("PLUGIN_DIRECTORY")).count());
+        assertEquals(2, commands.lines().filter(line -> line.startsWith("copy_file ")).count());
     }
 }

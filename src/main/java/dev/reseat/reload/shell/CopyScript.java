@@ -1,0 +1,120 @@
+package dev.reseat.reload.shell;
+
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.ReleaseFolder;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Fills in `copy.sh`, which copies plugins to other nodes. No API tells the directory or the hosts, so the user fills those in.
+/// Callers pass only paths that a shell takes literally.
+public final class CopyScript {
+    private static final String SET_HOSTS = "set -- ";
+    private static final String UNKNOWN_HOSTS = SET_HOSTS + "SSH_HOSTS_OF_THE_STANDBYS";
+    private static final String SAMPLE_CALL = "copy_file FILE SHA256 \"$@\"";
+    private static final String COPY_FILE = "copy_file";
+    private static final String COPY_FOLDER = "copy_folder";
+    private static final String TEMPLATE = withoutComments();
+
+    private CopyScript() {}
+
+    /// Copies a file to each node on which it can't be good. Without a sum, that is every node.
+    ///
+    /// @param nodes empty if they aren't known
+    public static String ofFile(String file, PluginBuild build, List<String> nodes) {
+        return script(hosts(nodes), Set.of(call(COPY_FILE, file, build)));
+    }
+
+    /// Copies the folder of a signed release to every node.
+    ///
+    /// @param nodes empty if they aren't known
+    public static String ofFolder(ReleaseFolder folder, PluginBuild build, List<String> nodes) {
+        return script(hosts(nodes), Set.of(call(COPY_FOLDER, folder.file(), build)));
+    }
+
+    /// Returns true if a command copies files, also one that an earlier release has stored.
+    public static boolean copies(String command) {
+        return command.contains("for host in ");
+    }
+
+    /// Joins any commands into one. Copy scripts for the same hosts merge, and come last.
+    public static String joined(List<String> commands) {
+        List<String> parts = new ArrayList<>();
+        Map<String, Set<String>> callsByHosts = new LinkedHashMap<>();
+        for (String command : commands) {
+            if (command.isEmpty()) {
+                continue;
+            }
+            Optional<String> hosts = hostsIn(command);
+            if (hosts.isPresent()) {
+                callsByHosts
+                        .computeIfAbsent(hosts.get(), _ -> new LinkedHashSet<>())
+                        .addAll(callsIn(command));
+            } else {
+                parts.add(command);
+            }
+        }
+        callsByHosts.forEach((hosts, calls) -> parts.add(script(hosts, calls)));
+        return String.join(";\n", parts);
+    }
+
+    private static Optional<String> hostsIn(String command) {
+        return command.lines().filter(line -> line.startsWith(SET_HOSTS)).findFirst();
+    }
+
+    private static List<String> callsIn(String command) {
+        return command.lines()
+                .filter(line -> isCall(line, COPY_FILE) || isCall(line, COPY_FOLDER))
+                .toList();
+    }
+
+    private static boolean isCall(String line, String function) {
+        return line.startsWith(function + " ");
+    }
+
+    private static String script(String hosts, Set<String> calls) {
+        String script = TEMPLATE;
+        for (String function : List.of(COPY_FILE, COPY_FOLDER)) {
+            if (calls.stream().noneMatch(call -> isCall(call, function))) {
+                script = script.replaceFirst("(?ms)^" + function + "\\(\\) \\{$.*?^\\}\n", "");
+            }
+        }
+        return script.replace(UNKNOWN_HOSTS, hosts).replace(SAMPLE_CALL, String.join("\n", calls));
+    }
+
+    private static String call(String function, String path, PluginBuild build) {
+        String sum = build.withoutSum() ? "" : build.sha256().replaceAll("\\W", "");
+        return "%s %s '%s' \"$@\"".formatted(function, path, sum);
+    }
+
+    private static String hosts(List<String> nodes) {
+        if (nodes.isEmpty()) {
+            return UNKNOWN_HOSTS;
+        }
+        return nodes.stream()
+                .map(node -> "SSH_HOST_OF_" + node.replaceAll("[^\\w.-]+", "_"))
+                .collect(Collectors.joining(" ", SET_HOSTS, ""));
+    }
+
+    private static String withoutComments() {
+        try (InputStream in =
+                Objects.requireNonNull(CopyScript.class.getResourceAsStream("copy.sh"))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.isBlank() && !line.strip().startsWith("#"))
+                    .collect(Collectors.joining("\n"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
