@@ -1,6 +1,7 @@
 package dev.reseat.reload;
 
 import dev.reseat.reload.ReloadTarget.Connections.Config;
+import java.util.regex.Pattern;
 
 /// The result of a database connection at one node.
 ///
@@ -8,6 +9,10 @@ import dev.reseat.reload.ReloadTarget.Connections.Config;
 /// @param words the server's error text, or why it is unknown; may be empty
 public record ConnectionResult(
         Config connection, String plugin, String version, State state, String words) {
+    /// Tells errors of a plugin's start from those of its database (Vault 2.0.1, OpenBao 2.7.2).
+    private static final Pattern NO_START =
+            Pattern.compile("unable to create database instance|invalid database version");
+
     /// Ordered from best to worst. Journals and exports contain these names: never change them.
     public enum State {
         /// The server has opened it, and has reached its database.
@@ -28,6 +33,11 @@ public record ConnectionResult(
 
         State(String shown) {
             this.shown = shown;
+        }
+
+        /// Sorts the error with which a server has refused to open a connection.
+        public static State ofError(String words) {
+            return NO_START.matcher(words).find() ? CANNOT_START : CANNOT_CONNECT;
         }
 
         public String shown() {

@@ -20,7 +20,9 @@ public final class OtherNodes {
 
     /// Returns true if a text has that request, or the cure for all pods. Only for avoiding a repetition.
     public static boolean mentionedIn(String text) {
-        return text.contains(CHECK) || text.contains(PluginErrorGuide.IN_PODS);
+        return text.contains(CHECK)
+                || text.contains(PluginErrorGuide.IN_PODS)
+                || text.contains(PluginErrorGuide.RIGHTS_IN_PODS);
     }
 
     /// Drops the request from a cure if an earlier one has it for this cause. A missing backend is no cause of its own.

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Explains the texts with which servers say that a plugin doesn't start: the cause and its remedy.
 public final class PluginErrorGuide {
@@ -37,6 +38,10 @@ public final class PluginErrorGuide {
     public static final String IN_PODS =
             "In Kubernetes a copied file vanishes with its pod: put it into the image or init container, keep the old version there, and replace each pod.";
 
+    /// Tells where a change of a file's mode, owner or capabilities lasts in Kubernetes.
+    static final String RIGHTS_IN_PODS =
+            "In Kubernetes a new pod loses a changed mode, owner or capability: make that change in the image or init container, and replace each pod.";
+
     /// Stands for the error text that a standby's redirect lacks.
     public static final String REDIRECTED =
             "the standby pointed to the active node instead of starting the plugin";
@@ -49,14 +54,16 @@ public final class PluginErrorGuide {
     /// @param cause one sentence
     /// @param cure one sentence; names a command where one helps
     /// @param checksOthers true if other nodes may have the cause too, and the cure doesn't cover them
-    public record Advice(String cause, String cure, boolean checksOthers) {
+    /// @param reportedCure the cure in the words of a report
+    public record Advice(String cause, String cure, boolean checksOthers, String reportedCure) {
         public String sentences() {
-            return checksOthers ? OtherNodes.addTo(forReport()) : forReport();
+            String both = cause + " " + cure;
+            return checksOthers ? OtherNodes.addTo(both) : both;
         }
 
-        /// Leaves out the other nodes, because a report that is saved again must equal the one in the ticket.
+        /// Leaves out the other nodes and [#RIGHTS_IN_PODS], because a report that is saved again must equal the one in the ticket.
         public String forReport() {
-            return cause + " " + cure;
+            return cause + " " + reportedCure;
         }
     }
 
@@ -78,7 +85,11 @@ public final class PluginErrorGuide {
                     Pattern.compile(text.replace("<file>", FILE), Pattern.CASE_INSENSITIVE),
                     cause,
                     cure,
-                    Set.of(Request.RELOAD, Request.REGISTRATION, Request.REHEARSAL),
+                    Set.of(
+                            Request.RELOAD,
+                            Request.REGISTRATION,
+                            Request.REHEARSAL,
+                            Request.CONNECTION_MOVE),
                     Fault.OTHER,
                     true);
         }
@@ -98,6 +109,10 @@ public final class PluginErrorGuide {
 
         boolean checksOthers(boolean inPod) {
             return perNode && !(inPod && cure.contains("{pods}"));
+        }
+
+        boolean changesRights() {
+            return Stream.of("chmod", "chown", "setcap").anyMatch(cure::contains);
         }
     }
 
@@ -129,6 +144,8 @@ public final class PluginErrorGuide {
         RELOAD("reload"),
         REGISTRATION("register it"),
         REHEARSAL("rehearse"),
+        /// A move of a database connection whose plugin didn't start. A reload would close the engine's other connections.
+        CONNECTION_MOVE("move it"),
         /// Starts no plugin, such as a step-down or the removal of a catalog entry.
         OTHER("try");
 
@@ -408,7 +425,7 @@ public final class PluginErrorGuide {
                                     PROCESS_ENDED,
                                     "The plugin’s process ended while it started.",
                                     "Read the server’s log on {node} for the reason.")
-                            .only(Request.REGISTRATION, Request.REHEARSAL),
+                            .only(Request.REGISTRATION, Request.REHEARSAL, Request.CONNECTION_MOVE),
                     // crypto/x509; the plugin's own words about a server that it needs
                     new Known(
                                     "x509: |certificate signed by unknown authority",
@@ -434,7 +451,7 @@ public final class PluginErrorGuide {
                                     "context deadline exceeded|failed to persist plugin entry: context canceled",
                                     "The program didn’t start in time.",
                                     "Start {path} by hand on {node} as the server’s user, and see what it waits for.")
-                            .only(Request.REGISTRATION, Request.REHEARSAL),
+                            .only(Request.REGISTRATION, Request.REHEARSAL, Request.CONNECTION_MOVE),
                     // seen on OpenBao 2.6.1 and 2.7.2
                     new Known(
                                     "context canceled",
@@ -598,16 +615,22 @@ public final class PluginErrorGuide {
                         : "The version that the server tried to start";
         Optional<ReleaseFolder> folder = program(words).or(() -> file).flatMap(ReleaseFolder::in);
         return known(words, request)
-                .map(k ->
-                        new Advice(
-                                named(k.cause(), nodes).replace("{build}", build),
-                                named(cure(k, folder), nodes)
-                                        .replace("{pods}", inPod ? " " + IN_PODS : "")
-                                        .replace("{again}", request.verb)
-                                        .replace("{uid}", user)
-                                        .replace("{path}", path)
-                                        .replace("{cli}", product.program()),
-                                k.checksOthers(inPod)));
+                .map(k -> {
+                    String cure =
+                            named(cure(k, folder), nodes)
+                                    .replace("{again}", request.verb)
+                                    .replace("{uid}", user)
+                                    .replace("{path}", path)
+                                    .replace("{cli}", product.program());
+                    String reported = cure.replace("{pods}", inPod ? " " + IN_PODS : "");
+                    return new Advice(
+                            named(k.cause(), nodes).replace("{build}", build),
+                            inPod && k.changesRights()
+                                    ? cure.replace("{pods}", "") + " " + RIGHTS_IN_PODS
+                                    : reported,
+                            k.checksOthers(inPod),
+                            reported);
+                });
     }
 
     /// Several nodes become *each of* them, so that the verbs fit.

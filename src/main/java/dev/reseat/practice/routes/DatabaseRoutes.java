@@ -85,7 +85,9 @@ final class DatabaseRoutes {
                         old.url());
         start(call, mount, moved)
                 .ifPresent(error -> {
-                    throw new Refused(400, "error creating database object: " + error);
+                    throw new Refused(
+                            400,
+                            "error creating database object: invalid database version: " + error);
                 });
         return moved;
     }

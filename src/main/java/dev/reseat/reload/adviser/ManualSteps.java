@@ -404,10 +404,13 @@ record ManualSteps(Situation s) {
             String error, List<String> nodes, Assessed mount) {
         ClusterSnapshot snapshot = s.now().snapshot();
         Optional<Node> active = snapshot.active();
-        if (active.isEmpty() || !(mount.next() instanceof NextStart.Row row)) {
+        if (active.isEmpty()) {
             return PluginErrorGuide.explain(error, s.traits().product(), nodes);
         }
-        Optional<String> file = snapshot.catalog().known().flatMap(c -> c.file(row.plugin()));
+        Optional<String> file =
+                mount.next() instanceof NextStart.Row row
+                        ? snapshot.catalog().known().flatMap(c -> c.file(row.plugin()))
+                        : Optional.empty();
         return PluginErrorGuide.explain(
                 error, s.traits().product(), nodes, active.get().asked(), file);
     }

@@ -76,7 +76,12 @@ final class RunCures {
                             .formatted(worst.program()));
         }
         String advice =
-                PluginErrorGuide.explain(worst.words(), plan.traits().product(), at)
+                PluginErrorGuide.explain(
+                                worst.words(),
+                                plan.traits().product(),
+                                at,
+                                plan.nodes().getFirst().asked(),
+                                Optional.empty())
                         .map(Advice::sentences)
                         .orElse(OtherNodes.addTo(lookInLog(nodes)));
         return new ManualStep(

@@ -106,7 +106,7 @@ record ConnectionMoveWatcher(Readings readings, EventRecorder recorder) {
             record(readback.until(() -> compared(aim, step.asked(), pinned), aim::equals), node);
         } else if (answer instanceof Answer.Failed f && !moved.pinned().isEmpty()) {
             // Don't read it: Vault would open it untested, and report it as running.
-            record(aim.as(ConnectionWatcher.failure(f), f.words()), node);
+            record(aim.as(State.ofError(f.words()), f.words()), node);
         } else if (answer instanceof Answer.Lost l) {
             record(aim.as(State.UNKNOWN, l.why()), node);
         }

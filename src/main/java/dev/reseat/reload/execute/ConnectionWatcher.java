@@ -35,7 +35,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,10 +49,6 @@ final class ConnectionWatcher {
 
     /// Limits the failed readings of an engine, and the resets of a plugin version. Each can take as long as the server allows.
     private static final int TRIES = 3;
-
-    /// Tells errors of a plugin's start from those of its database (Vault 2.0.1, OpenBao 2.7.2).
-    private static final Pattern NO_START =
-            Pattern.compile("unable to create database instance|invalid database version");
 
     private final Cluster cluster;
     private final EventRecorder recorder;
@@ -287,7 +282,7 @@ final class ConnectionWatcher {
                     switch (answer) {
                         case Answer.Done _ ->
                                 c.verifies() ? result(c, State.CONNECTS, "") : started(c);
-                        case Answer.Failed f -> result(c, failure(f), f.words());
+                        case Answer.Failed f -> result(c, State.ofError(f.words()), f.words());
                         case Answer.Refused r -> result(c, State.UNKNOWN, whyRefused(r, wire));
                         case Answer.Lost l -> result(c, State.UNKNOWN, l.why());
                     };
@@ -309,10 +304,6 @@ final class ConnectionWatcher {
         return refused.status() == 403
                 ? "the token lacks " + Capabilities.Right.of(request)
                 : refused.proof();
-    }
-
-    static State failure(Answer.Failed reset) {
-        return NO_START.matcher(reset.words()).find() ? State.CANNOT_START : State.CANNOT_CONNECT;
     }
 
     /// A standby passes requests for credentials on, also without the program (OpenBao 2.7.2). It needs that once it is active, and

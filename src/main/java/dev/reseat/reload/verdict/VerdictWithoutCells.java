@@ -8,7 +8,9 @@ import static dev.reseat.reload.Verdict.Word.UNKNOWN;
 import static dev.reseat.reload.Verdict.Word.VERIFIED;
 
 import dev.reseat.reload.Check;
+import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.PlannedConnection;
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.TakenOver;
 import dev.reseat.reload.ReloadPlan;
@@ -25,10 +27,12 @@ import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.StepState;
 import dev.reseat.text.Plurals;
+import dev.reseat.vault.OtherNodes;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Capabilities;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,6 +105,11 @@ final class VerdictWithoutCells {
 
     /// Returns the cause of a failure and its remedy, as sentences. Empty if the server's words are unknown.
     private String advice(Answer.Failed failed) {
+        if (plan.choice().target() instanceof ReloadTarget.Connections move
+                && ConnectionResult.State.ofError(failed.words())
+                        == ConnectionResult.State.CANNOT_START) {
+            return afterFailedStart(move, failed.words());
+        }
         Optional<String> file = Optional.empty();
         PluginErrorGuide.Request request = PluginErrorGuide.Request.OTHER;
         if (plan.choice().target() instanceof ReloadTarget.CatalogEntry entry && !entry.removes()) {
@@ -121,6 +130,24 @@ final class VerdictWithoutCells {
                         request)
                 .map(advice -> where + advice.sentences())
                 .orElse("");
+    }
+
+    /// Also advises after an unknown error, because only the active node has tried the program.
+    private String afterFailedStart(ReloadTarget.Connections move, String words) {
+        PlannedNode active = plan.nodes().getFirst();
+        PluginBuild build = new PluginBuild(move.version(), "");
+        return PluginErrorGuide.explain(
+                        words,
+                        plan.traits().product(),
+                        List.of(active.name()),
+                        active.asked(),
+                        Optional.of(PluginErrorGuide.fileOf(move.plugin(), Optional.of(build))),
+                        PluginErrorGuide.Request.CONNECTION_MOVE)
+                .map(PluginErrorGuide.Advice::sentences)
+                .orElse(
+                        OtherNodes.addTo(
+                                "The plugin didn’t start. Look for the cause in the server log of %s."
+                                        .formatted(active.name())));
     }
 
     private static String right(Step step) {

@@ -32,6 +32,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Plans for a cluster in Kubernetes, where nobody copies files to nodes.
 class PodAdviceTest {
@@ -89,6 +91,35 @@ class PodAdviceTest {
         assertEquals(
                 "kubectl --context 'it'\\''s prod' -n vault exec bao-2 -- test -x 'PLUGIN_DIRECTORY/FILE' || echo 'WARNING: found no executable file in bao-2';",
                 needs.command().lines().toList().get(2));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "fork/exec /p/docs: permission denied, true",
+        "path /p/docs is not owned by my uid 100, true",
+        "path /p/docs has insecure permissions, true",
+        "cannot allocate memory, true",
+        "fork/exec /p/docs: operation not permitted, true",
+        "Unrecognized remote plugin message, true",
+        "checksums did not match, false",
+        "too many open files, false"
+    })
+    void aChangeOfModeOwnerOrCapabilityBelongsIntoTheImage(String error, boolean changesRights) {
+        String there = "make that change in the image or init container";
+
+        PluginErrorGuide.Advice advice =
+                PluginErrorGuide.explain(
+                                error, Product.OPENBAO, List.of(), pod("bao-1"), Optional.empty())
+                        .orElseThrow();
+
+        assertEquals(changesRights, advice.sentences().contains(there), advice::sentences);
+        assertFalse(changesRights && advice.sentences().contains("copied file"), advice::sentences);
+        assertFalse(advice.forReport().contains(there), "a report keeps its words");
+        assertFalse(
+                PluginErrorGuide.explain(error, Product.OPENBAO, List.of())
+                        .orElseThrow()
+                        .sentences()
+                        .contains("Kubernetes"));
     }
 
     @Test

@@ -178,6 +178,16 @@ class ConnectionPicturesTest {
                         },
                         "Continue without oracle-main…",
                         "Go back to v0.11.0 for "),
+                picture(
+                        "connections-no-start",
+                        ConnectionPicturesTest::cannotStart,
+                        "chmod 755",
+                        "check them for the same cause"),
+                small(
+                        "connections-no-start",
+                        ConnectionPicturesTest::cannotStart,
+                        "chmod 755",
+                        "check them for the same cause"),
                 small(
                         "connections-pin-down",
                         w -> {
@@ -192,5 +202,16 @@ class ConnectionPicturesTest {
                         },
                         "is down on bao-0",
                         "Go back to v0.11.0 for "));
+    }
+
+    private static void cannotStart(SampleWindow window) {
+        String cause = "fork/exec /opt/plugins/oracle-0.12.0: permission denied";
+        String error =
+                "error creating database object: invalid database version: 2 errors occurred: * %1$s * %1$s"
+                        .formatted(cause);
+        send(move(window, ""))
+                .sent(0)
+                .answered(0, new Answer.Failed(400, error, List.of()))
+                .closed();
     }
 }
