@@ -5,6 +5,7 @@ import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.plan.RehearsalLimits;
 import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
 import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
+import dev.reseat.reload.rehearsal.RehearsalResult.Cure;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
@@ -43,7 +44,7 @@ final class BuildTrial {
     /// The standbys that have just started the first build from their file.
     private final List<PlannedNode> startedFirst = new ArrayList<>();
 
-    /// The errors with which nodes have answered about the first build.
+    /// The errors which show that a node can't start the first build.
     private final Map<PlannedNode, String> firstErrors = new LinkedHashMap<>();
 
     private @Nullable PluginProgram firstProgram;
@@ -93,7 +94,8 @@ final class BuildTrial {
                         Optional.ofNullable(found(node, program(node, change.to())))
                                 .orElse(program);
             } else {
-                if (old instanceof Part.Unreadable<PluginProgram>(VaultFailure.Rejected why)) {
+                if (old instanceof Part.Unreadable<PluginProgram>(VaultFailure.Rejected why)
+                        && FirstBuildText.blamesFile(why.words())) {
                     firstErrors.put(node, why.words());
                 }
                 endAll(
@@ -160,7 +162,7 @@ final class BuildTrial {
             if (alone() && PluginProgram.missing(words)) {
                 List.copyOf(waiting).forEach(node -> end(node, new WouldFail(words)));
             }
-            if (!alone()) {
+            if (!alone() && FirstBuildText.blamesFile(words)) {
                 firstErrors.put(active, words);
             }
             endAll(words);
@@ -229,8 +231,12 @@ final class BuildTrial {
     /// A replaced file counts for the node that reports it. It counts for the active node too, which isn't asked after an objection.
     private void refused(Map<PlannedNode, Answer> objections) {
         String why = FirstBuildText.of(first, objections);
-        objections.forEach((node, answer) ->
-                firstErrors.put(node, TemporaryMountRequests.error(answer).orElse("")));
+        objections.forEach((node, answer) -> {
+            String error = TemporaryMountRequests.error(answer).orElse("");
+            if (answer instanceof Answer.Failed || FirstBuildText.blamesFile(error)) {
+                firstErrors.put(node, error);
+            }
+        });
         cannotBegin(why);
         objections.forEach((node, answer) -> {
             if (FirstBuildText.wrongSum(answer)) {
@@ -254,15 +260,15 @@ final class BuildTrial {
     void firstBuildFailed(PlannedNode node, String error) {
         if (PluginErrorGuide.wrongSum(error)) {
             noteReplacedFile(node, FirstBuildText.fileGone(first));
-        } else if (PluginErrorGuide.notPermitted(error) && untried.contains(node)) {
+        } else if (FirstBuildText.blamesFile(error) && untried.contains(node)) {
             firstErrors.put(node, error);
-            publish.accept(node, new CannotTell(FirstBuildText.fails(first), false, chmod()));
+            publish.accept(node, new CannotTell(FirstBuildText.fails(first), false, cure()));
         }
     }
 
     private void noteReplacedFile(PlannedNode node, String why) {
         if (untried.contains(node) && sharesFile()) {
-            publish.accept(node, new CannotTell(why, true, chmod()));
+            publish.accept(node, new CannotTell(why, true, cure()));
         }
     }
 
@@ -310,10 +316,10 @@ final class BuildTrial {
     /// Ends the trial for all nodes that have no outcome yet.
     void endAll(String why) {
         untried.addAll(waiting);
-        List.copyOf(waiting).forEach(node -> end(node, new CannotTell(why, false, chmod())));
+        List.copyOf(waiting).forEach(node -> end(node, new CannotTell(why, false, cure())));
     }
 
-    private Optional<String> chmod() {
-        return FirstBuildText.chmod(firstErrors, cluster.traits().product());
+    private Optional<Cure> cure() {
+        return FirstBuildText.cure(firstErrors, cluster.traits().product());
     }
 }

@@ -1,7 +1,9 @@
 package dev.reseat.reload.rehearsal;
 
 import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.rehearsal.RehearsalResult.Cure;
 import dev.reseat.text.OneLine;
+import dev.reseat.text.Plurals;
 import dev.reseat.vault.OtherNodes;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.answer.Answer;
@@ -67,26 +69,50 @@ final class FirstBuildText {
                 + String.join(" ", sentences).replaceFirst("\\.$", "");
     }
 
-    /// Returns the cure for the nodes that may not read or execute the build. Empty if no error says that.
-    static Optional<String> chmod(Map<PlannedNode, String> errors, Product product) {
-        Map<String, List<PlannedNode>> denied = new LinkedHashMap<>();
+    /// Returns the cure for the nodes that can't start the build. A replaced file needs none, because an upgrade can intend that.
+    static Optional<Cure> cure(Map<PlannedNode, String> errors, Product product) {
+        Map<String, List<PlannedNode>> nodesByError = new LinkedHashMap<>();
         errors.forEach((node, words) -> {
-            if (PluginErrorGuide.notPermitted(words)) {
-                denied.computeIfAbsent(words, _ -> new ArrayList<>()).add(node);
+            if (!PluginErrorGuide.wrongSum(words)) {
+                nodesByError.computeIfAbsent(words, _ -> new ArrayList<>()).add(node);
             }
         });
-        if (denied.isEmpty()) {
+        if (nodesByError.isEmpty()) {
             return Optional.empty();
         }
         List<String> cures = new ArrayList<>();
         OtherNodes others = new OtherNodes();
-        denied.forEach((words, nodes) -> {
-            List<String> names = nodes.stream().map(PlannedNode::name).toList();
-            String cure = TrialText.explained(words, product, names, nodes.getFirst().asked());
-            cures.add(others.once(words, cure));
-        });
-        cures.add("Check the other version’s file too, and rehearse again.");
-        return Optional.of(String.join(" ", cures));
+        nodesByError.forEach(
+                (words, nodes) -> cures.add(others.once(words, cure(words, nodes, product))));
+        boolean chmod = nodesByError.keySet().stream().anyMatch(PluginErrorGuide::notPermitted);
+        cures.add(
+                chmod
+                        ? "Check the other version’s file too, and rehearse again."
+                        : "Then rehearse again.");
+        return Optional.of(new Cure(String.join(" ", cures), chmod));
+    }
+
+    private static String cure(String words, List<PlannedNode> nodes, Product product) {
+        List<String> names = nodes.stream().map(PlannedNode::name).toList();
+        return PluginErrorGuide.explain(
+                        words,
+                        product,
+                        names,
+                        nodes.getFirst().asked(),
+                        Optional.empty(),
+                        PluginErrorGuide.Request.REHEARSAL)
+                .map(PluginErrorGuide.Advice::sentences)
+                .orElse(
+                        OtherNodes.addTo(
+                                "Look for the cause in the server log of %s."
+                                        .formatted(Plurals.some(names))));
+    }
+
+    /// Returns true if an error names a fault of the file. Other errors may be about the request, and not about a start.
+    static boolean blamesFile(String words) {
+        return TrialText.aboutFile(words)
+                && PluginErrorGuide.causeIn(words).isPresent()
+                && !PluginErrorGuide.unregistered(words);
     }
 
     static boolean wrongSum(Answer answer) {

@@ -36,9 +36,14 @@ public record RehearsalResult(List<Trial> trials, String left) {
                     || (outcome instanceof Fails f && PluginErrorGuide.fileMissing(f.words()));
         }
 
-        /// Returns the cure if the trial couldn't begin because of the permissions of the running build's file.
-        public Optional<String> chmod() {
-            return outcome instanceof CannotTell unknown ? unknown.chmod() : Optional.empty();
+        /// Returns the cure if the trial couldn't begin because the running build doesn't start again.
+        public Optional<Cure> cure() {
+            return outcome instanceof CannotTell unknown ? unknown.cure() : Optional.empty();
+        }
+
+        /// Returns true if the trial couldn't begin because of the permissions of the running build's file.
+        public boolean needsChmod() {
+            return cure().filter(Cure::chmod).isPresent();
         }
 
         public boolean failsOnSum() {
@@ -81,12 +86,17 @@ public record RehearsalResult(List<Trial> trials, String left) {
     /// The node couldn't start it.
     public record WouldFail(String words) implements Fails {}
 
+    /// Says how to make the running build start again.
+    ///
+    /// @param chmod true if some node may not read or execute it
+    public record Cure(String sentences, boolean chmod) {}
+
     /// The trial proves nothing for this node.
     ///
     /// @param why a clause for the user
     /// @param fileReplaced true if the file that both builds share no longer holds the running one, so it may hold the new one
-    /// @param chmod the cure as sentences, if some node may not read or execute the running build; otherwise empty
-    public record CannotTell(String why, boolean fileReplaced, Optional<String> chmod)
+    /// @param cure empty unless some node can't start the running build, for another cause than a replaced file
+    public record CannotTell(String why, boolean fileReplaced, Optional<Cure> cure)
             implements Outcome {
         static final CannotTell WITHOUT_VARIABLES =
                 new CannotTell(
@@ -98,7 +108,7 @@ public record RehearsalResult(List<Trial> trials, String left) {
 
         /// Returns the clause as the end of a sentence, and then the cure.
         String explanation() {
-            return why + "." + chmod.map(" "::concat).orElse("");
+            return why + "." + cure.map(c -> " " + c.sentences()).orElse("");
         }
 
         /// Returns true if the file has been replaced, or has passed the check of its sum.
@@ -158,7 +168,7 @@ public record RehearsalResult(List<Trial> trials, String left) {
             Optional<Trial> before =
                     earlier.stream()
                             .filter(t -> t.decided() && t.isAbout(now.change(), now.node()))
-                            .filter(t -> t.fails() || now.chmod().isEmpty())
+                            .filter(t -> t.fails() || !now.needsChmod())
                             .findFirst();
             if (before.isEmpty() || !(now.outcome() instanceof CannotTell unknown)) {
                 continue;

@@ -123,7 +123,7 @@ public final class TrialText {
                         .toList();
         Set<ProcessKey> notPermitted =
                 known.stream()
-                        .filter(t -> t.chmod().isPresent())
+                        .filter(Trial::needsChmod)
                         .map(Trial::change)
                         .map(c -> new ProcessKey(c.type(), c.plugin(), c.from().version()))
                         .collect(Collectors.toSet());

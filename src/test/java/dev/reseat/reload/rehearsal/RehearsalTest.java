@@ -869,7 +869,10 @@ class RehearsalTest {
     }
 
     private static List<String> cures(RehearsalResult result) {
-        return result.trials().stream().flatMap(t -> t.chmod().stream()).toList();
+        return result.trials().stream()
+                .flatMap(t -> t.cure().stream())
+                .map(RehearsalResult.Cure::sentences)
+                .toList();
     }
 
     private RehearsalResult againAfterAGoodOne() {
@@ -912,6 +915,35 @@ class RehearsalTest {
         standbysAnswer(REDIRECT, failed(words));
 
         assertEquals(Set.of(new Starts()), Set.copyOf(outcomes(againAfterAGoodOne())));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "error loading shared library libx.so, Run ldd",
+        "lstat /plugins/docs: no such file, Copy it there",
+        "path /plugins/docs is not owned by my uid 100, sudo chown 100",
+        "no license, Look for the cause in the server log of bao-2."
+    })
+    void eachCauseOfTheRunningBuildGetsItsCure(String error, String cure) {
+        standbysAnswer(REDIRECT, failed(error));
+
+        String text = TrialText.evidence(plan, run().trials()).checks().getFirst().text();
+
+        assertTrue(text.contains(cure), text);
+        assertTrue(text.endsWith("check them for the same cause. Then rehearse again."), text);
+    }
+
+    static Stream<Answer> withoutCure() {
+        return Stream.of(failed(WRONG_SUM), new Answer.Lost("connection reset by peer"));
+    }
+
+    /// An upgrade can intend to replace the file, and a lost answer says nothing about the plugin.
+    @ParameterizedTest
+    @MethodSource("withoutCure")
+    void aReplacedFileAndALostAnswerGetNoCure(Answer answer) {
+        standbysAnswer(REDIRECT, answer);
+
+        assertEquals(List.of(), cures(run()));
     }
 
     @Test

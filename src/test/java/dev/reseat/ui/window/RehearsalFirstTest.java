@@ -10,6 +10,7 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.Trials;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
+import dev.reseat.reload.rehearsal.RehearsalResult.Cure;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
 import dev.reseat.ui.window.fixtures.Gallery;
@@ -169,7 +170,7 @@ class RehearsalFirstTest {
     void onlyAFileThatNeedsChmodMakesAnotherRehearsalBlue(boolean needsChmod) {
         Toolkit.run(() -> {
             SampleWindow window = plan(setBack("docs-2").withRights(Example.known(Trials.all())));
-            Optional<String> cure = needsChmod ? Optional.of("Run chmod.") : Optional.empty();
+            Optional<Cure> cure = Optional.of(new Cure("Run this.", needsChmod));
             window.runs.rehearsing(
                     Trials.of(window.plan(), _ -> new CannotTell("it can’t begin", false, cure)));
             window.press("#reload-rehearse").arrange();
@@ -177,7 +178,7 @@ class RehearsalFirstTest {
             assertEquals(needsChmod, blue(window, "#reload-rehearse"));
             assertEquals(!needsChmod, blue(window, "#reload-review"));
             assertEquals(!needsChmod, window.plan().says(Check.Code.WAY_BACK));
-            assertEquals(needsChmod, says(window, "#reload-rehearsal-0", "Run chmod."));
+            assertTrue(says(window, "#reload-rehearsal-0", "Run this."));
             assertFalse(
                     says(window, "#reload-rehearsal-0", "begin. Run"),
                     "the cure isn't in the title");

@@ -10,6 +10,7 @@ import dev.reseat.fakes.Trials;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
 import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
+import dev.reseat.reload.rehearsal.RehearsalResult.Cure;
 import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
@@ -182,9 +183,9 @@ class RehearsalPicturesTest {
                 "a rehearsal begins with v0.9.1, which runs now. That fails on bao-4 ("
                         + error
                         + ")";
-        Optional<String> cure =
+        Optional<Cure> cure =
                 PluginErrorGuide.explain(error, Example.BAO_2_7.product(), List.of("bao-4"))
-                        .map(PluginErrorGuide.Advice::sentences);
+                        .map(advice -> new Cure(advice.sentences(), true));
         return rehearse(window, _ -> new CannotTell(why, false, cure));
     }
 

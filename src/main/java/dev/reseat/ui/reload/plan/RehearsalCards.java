@@ -4,6 +4,7 @@ import dev.reseat.reload.Check;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
+import dev.reseat.reload.rehearsal.RehearsalResult.Cure;
 import dev.reseat.reload.rehearsal.RehearsalResult.Fails;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
 import dev.reseat.reload.rehearsal.TrialText;
@@ -65,7 +66,7 @@ record RehearsalCards(
 
     /// Returns true if the next step is to mend a file's permissions, and to rehearse again.
     boolean needsChmod() {
-        return known.offered() && known.trials().stream().anyMatch(t -> t.chmod().isPresent());
+        return known.offered() && known.trials().stream().anyMatch(Trial::needsChmod);
     }
 
     /// Says what a rehearsal of some [#versions] does.
@@ -104,7 +105,8 @@ record RehearsalCards(
     private Card unknown(List<Card> before, String text) {
         Optional<String> cure =
                 known.trials().stream()
-                        .flatMap(t -> t.chmod().stream())
+                        .flatMap(t -> t.cure().stream())
+                        .map(Cure::sentences)
                         .filter(text::endsWith)
                         .findFirst();
         if (cure.isEmpty()) {
