@@ -102,19 +102,23 @@ public record VersionSteps(NewVersion rules, VersionForm form, boolean inPods) {
         return form.entry().command();
     }
 
+    /// Names the owner first and `setcap` last, because `chown` clears capabilities.
     private String overwrite() {
-        return (inPods
-                                ? "Put the unpacked program into the pods’ image or init container in place of %s, and replace no pod yet. %s"
-                                : "Replace %s in the plugin directory of every node: copy the unpacked program there under another name, make it executable, and rename it. %s")
-                        .formatted(file(), "There is no way back unless you keep the old file.")
+        String step =
+                inPods
+                        ? "Put the unpacked program into the pods’ image or init container in place of %s, and replace no pod yet. In the same place, give it the old file’s owner, make it executable, and repeat any setcap."
+                        : "Replace %s in the plugin directory of every node: copy the unpacked program there under another name, give it the old file’s owner, make it executable, repeat any setcap, and rename it.";
+        return step.formatted(file())
+                + " There is no way back unless you keep the old file."
                 + " While its file and the entry differ, a node can’t start the plugin.";
     }
 
     private String place() {
-        return (inPods
-                        ? "Put the unpacked program into the pods’ image or init container as %s, and keep the old version there. A file that you copy into a pod vanishes with it."
-                        : "Copy the unpacked program to the plugin directory of every node as %s, and make it executable.")
-                .formatted(file());
+        String step =
+                inPods
+                        ? "Put the unpacked program into the pods’ image or init container as %s, and keep the old version there. In the same place, give it the owner of your other plugins, make it executable, and repeat any setcap. A file that you copy into a pod vanishes with it."
+                        : "Copy the unpacked program to the plugin directory of every node as %s, give it the owner of your other plugins, make it executable, and repeat any setcap.";
+        return step.formatted(file());
     }
 
     private List<Step> declared(DeclaredVersion declaration, boolean values) {

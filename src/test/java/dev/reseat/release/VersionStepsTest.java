@@ -107,6 +107,23 @@ class VersionStepsTest {
         }
     }
 
+    /// `chown` clears capabilities, so `setcap` comes last.
+    @ParameterizedTest
+    @CsvSource({"1.0.0, false", "1.0.0, true", "1.1.0, false", "1.1.0, true"})
+    void aFileGetsItsOwnerModeAndCapabilitiesBeforeItIsRegistered(String version, boolean inPods)
+            throws ReleaseException {
+        NewVersion rules = after("v1.0.0", API, VAULT_1_20);
+        String file = version.equals("1.0.0") ? "sso" : "sso_v1.1.0";
+
+        assertInOrder(
+                steps(rules, with(form(rules, version), file, ""), inPods),
+                inPods ? "image or init container" : "every node",
+                "owner",
+                "executable",
+                "setcap",
+                "Register");
+    }
+
     @Test
     void theFileComesBeforeItsBlock() throws ReleaseException {
         NewVersion rules = after("v1.0.0", DECLARED_FILE, BAO_2_7);
