@@ -49,7 +49,7 @@ class CommandErrorsTest {
 
             Result unknown = user.json("status").refused(1, "NOT_CONNECTED");
             unknown.says("Set VAULT_CACERT").says("ignores VAULT_SKIP_VERIFY");
-            assertFalse(unknown.err().contains("Under Certificates"), unknown::err);
+            assertFalse(unknown.err().contains("Select the CA certificate"), unknown::err);
 
             user.environment.put("VAULT_CACERT", folder.resolve("ca.pem").toString());
             user.run("status").ends(1).says("Set VAULT_CACERT to a PEM file");

@@ -227,6 +227,13 @@ class BadPluginTest {
     }
 
     @Test
+    void theCureOfACrashCoversTheOtherNodes() {
+        String cure = next(crashOfFirstStandby()).beforeCheck().getFirst().text();
+
+        assertTrue(cure.contains("panic") && cure.endsWith("check them for the same cause."), cure);
+    }
+
+    @Test
     void aCrashIsSaidFirstAndOnlyTheWayBackIsOffered() {
         ReloadRun failed = crashOfFirstStandby();
 

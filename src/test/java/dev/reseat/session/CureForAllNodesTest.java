@@ -25,6 +25,7 @@ import dev.reseat.vault.answer.Probe;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -125,6 +126,40 @@ class CureForAllNodesTest {
 
             assertTrue(result.contains(second), result);
             assertEquals(times, asks(result), result);
+        }
+    }
+
+    @Test
+    void aMountThatHangsAsksOnce() throws Exception {
+        try (FailureRig rig = new FailureRig(folder, Example.VAULT_1_20)) {
+            ReloadRun run =
+                    rig.record(
+                            rig.plan("crm/"),
+                            r ->
+                                    r.sent(0)
+                                            .done(0)
+                                            .then(n ->
+                                                    new ReloadEvent.Probed(
+                                                            n,
+                                                            rig.clock.now(),
+                                                            new CellRef(0, 0),
+                                                            new Probe.Down(0, "no answer"),
+                                                            0))
+                                            .closed());
+            Session session = rig.session();
+
+            NextSteps steps = session.nextSteps(session.series(run), session.read());
+
+            String cure =
+                    steps.offers().stream()
+                            .filter(o -> o.step().repairs())
+                            .findFirst()
+                            .orElseThrow()
+                            .before()
+                            .getFirst()
+                            .text();
+            assertTrue(cure.contains("what the plugin waits for"), cure);
+            assertEquals(1, asks(cure), cure);
         }
     }
 

@@ -471,7 +471,7 @@ public class RunCardsTest {
                         runs.seen(0, n, new PluginBuild("v7.0.0", "77")).givenUp(0, n, "late"));
         runs.closed();
         assertEquals(List.of("auth/corp/: unconfirmed"), rows());
-        assertFalse(text(cards()).contains("No node can show"), text(cards()));
+        assertFalse(text(cards()).contains("could verify a restart"), text(cards()));
     }
 
     @Test
