@@ -34,15 +34,16 @@ copy_file() {
     # One file that only root can run is no better than another, and an ACL may open the host's file to the server.
     on_host '
       test -n "$sum" && test -e "$file" || exit 10
-      test -r "$file" || { echo "WARNING: kept $there, which this login may not read. Compare it as root."; exit; }
-      found=$(sha256sum < "$file") || exit 1
-      test "${found%% *}" = "$sum" || exit 10
       found=$(stat -c "$format" "$file")
       only_root() { case $1 in *[0246]:root:root | *[0246]:0:0 | *[0246][0246]:root:* | *[0246][0246]:0:*) ;; *) false ;; esac; }
       case $found in *[0246][0246][0246]:*:*) exit 10 ;; esac
       only_root "$found" && ! only_root "$rights" && exit 10
+      kept="WARNING: kept $there, with $found. The original has $rights."
+      test -r "$file" || { echo "$kept This login may not read it, so compare its sha256 as root."; exit; }
+      actual=$(sha256sum < "$file") || exit 1
+      test "${actual%% *}" = "$sum" || exit 10
       test -x "$file" && test "$found" = "$rights" && echo "$there is right already, with $found" ||
-        echo "WARNING: kept $there, with $found. The original has $rights. Check that the server can run both."
+        echo "$kept Check that the server can run both."
     ' < /dev/null
     case $? in 0) continue ;; 10) ;; *) report_failure "not copied: the check of $file on $host has failed"; continue ;; esac
     # The copy gets another name first, because a server may start the file meanwhile. chmod restores setgid, which chown clears.

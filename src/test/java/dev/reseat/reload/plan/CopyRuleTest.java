@@ -35,6 +35,7 @@ class CopyRuleTest {
                             "right 644 root:root",
                             "right 2640 vault:vault",
                             "wrong 755 vault:vault",
+                            "wrong 700 other:other",
                             "missing")
                     .map(File::new)
                     .toList();
@@ -141,11 +142,12 @@ class CopyRuleTest {
         for (String server : List.of("vault", "other", "root")) {
             assertTrue(after.startsFor(server) || !before.startsFor(server), state);
         }
+        boolean unseenSum = before.text().startsWith("wrong") && before.closedTo(login);
         boolean gains =
                 !before.startsFor("root")
                         || (!before.startsWithoutRoot() && original.startsWithoutRoot());
-        assertEquals(gains && !before.closedTo(login), copied, state);
-        if (before.closedTo(login)) {
+        assertEquals(gains && !unseenSum, copied, state);
+        if (!copied && before.closedTo(login)) {
             assertTrue(warning.contains("may not read"), state);
         } else if (after.equals(original)) {
             assertEquals("", warning, state);
