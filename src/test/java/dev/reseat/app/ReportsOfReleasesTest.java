@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// `4bb2a9c4` adds denied and excused test reads, and good runs whose plans still ask for a restart.
 /// `1128d804` has rehearsals that ask the standbys first, and a move to a build that exits at once, with its way back.
 /// `c6c36397` has a cure that names one node, and a step-down whose plan has the copy loop.
+/// `944cb17b` has the cure for a file's mode in a pod, and a connection's failed move.
 class ReportsOfReleasesTest {
     private static final Path STORED = Path.of("src/test/resources/stored");
     private static final Pattern IN_UTC = Pattern.compile("[0-9-]{10} [0-9:]{8} \\+00:00");
@@ -48,7 +49,10 @@ class ReportsOfReleasesTest {
         "1128d804, json, 10",
         "c6c36397, md, 5",
         "c6c36397, csv, 5",
-        "c6c36397, json, 5"
+        "c6c36397, json, 5",
+        "944cb17b, md, 5",
+        "944cb17b, csv, 5",
+        "944cb17b, json, 5"
     })
     void reportsOfOldRunsStayByteForByte(String commit, String extension, int count)
             throws IOException {

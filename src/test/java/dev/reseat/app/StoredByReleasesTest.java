@@ -233,7 +233,8 @@ class StoredByReleasesTest {
         "d8f52bcc, 127.0.54.11, 7ab1463a-d427-aca4-a1e2-78b888ab6ac4 a93933b4-8681-5f12-1a32-e3890a6fe676 68d5fda8-6417-0463-bc38-105ca3e84718",
         "4bb2a9c4, 127.0.60.11, d01a18fc-2870-c020-76e7-595aab1fc4cd a1cbabab-260e-b47d-4a66-1f2b1be0679e",
         "1128d804, 127.0.61.11, 84217395-494e-263c-8e45-cd798eac2ce1 216d71c2-3808-ea1a-82d2-4a9fdfc9aa68",
-        "c6c36397, 127.0.62.11, f98bcb82-39e5-24ff-932b-dca74a7863fd"
+        "c6c36397, 127.0.62.11, f98bcb82-39e5-24ff-932b-dca74a7863fd",
+        "944cb17b, 127.0.63.11, c84db042-f1a4-7b38-bf77-f743fac60828"
     })
     void connectionsOfRealServersKeepTheirClusterIds(String commit, String last, String ids) {
         assertEquals(
@@ -404,6 +405,7 @@ class StoredByReleasesTest {
     /// Those of `4bb2a9c4` have denied, forwarded and excused test reads, and the checks `AWAITS_RESTART` and `ABANDONED_VERSION`.
     /// Those of `1128d804` ask standbys before a rehearsal, go back to a restored file, and repeat the note about a restart.
     /// Those of `c6c36397` have commands with `test -x`, and none was killed.
+    /// Those of `944cb17b` have a connection's failed move without a cure, and a failure in Kubernetes. None was killed.
     /// Each release has itself ended all killed runs but the last.
     @ParameterizedTest
     @CsvSource({
@@ -416,7 +418,8 @@ class StoredByReleasesTest {
         "d8f52bcc, 19, 8a8bcefd",
         "4bb2a9c4, 18, a1cab92f",
         "1128d804, 11, 423202b3",
-        "c6c36397, 5, none"
+        "c6c36397, 5, none",
+        "944cb17b, 5, none"
     })
     void runsReadAsTheyDid(String commit, int count, String killed) throws IOException {
         CommandUser user = new CommandUser(written(commit).state());
@@ -510,6 +513,8 @@ class StoredByReleasesTest {
     /// back has cured `records/` and `zones/`.
     ///
     /// `c6c36397`: On Vault, `payroll/` couldn't initialize after a step-down.
+    ///
+    /// `944cb17b`: On Vault, `billing/` couldn't initialize.
     @ParameterizedTest
     @CsvSource({
         "edd6dc3c, openbao, 6",
@@ -528,7 +533,8 @@ class StoredByReleasesTest {
         "4bb2a9c4, vault, 1",
         "1128d804, openbao, 0",
         "1128d804, vault, 1",
-        "c6c36397, vault, 1"
+        "c6c36397, vault, 1",
+        "944cb17b, vault, 1"
     })
     void failuresThatStoodStillStand(String commit, String server, int count) throws IOException {
         JsonNode status = status(commit, server);
@@ -557,7 +563,8 @@ class StoredByReleasesTest {
         "4bb2a9c4, openbao",
         "4bb2a9c4, vault",
         "1128d804, vault",
-        "c6c36397, vault"
+        "c6c36397, vault",
+        "944cb17b, vault"
     })
     void failuresThatStoodAreNotesAfterALateUpgrade(String commit, String server)
             throws IOException {
