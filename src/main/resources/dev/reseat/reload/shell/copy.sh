@@ -24,19 +24,21 @@ on_host() {
 # copy_file FILE SHA256 HOST...
 copy_file() {
   file=$1 sum=$2; shift 2
+  test -r "$file" || { report_failure "not copied: $file is missing here, or you may not read it"; return; }
   test -z "$sum" || echo "$sum  $file" | sha256sum -c || { report_failure "not copied: $file here lacks the registered sha256"; return; }
-  test -x "$file" || { report_failure "not copied: $file here is missing or not executable"; return; }
+  # The server may be able to run a file that this login can't.
+  test -x "$file" || stat -c %A -L "$file" | grep -q x || { report_failure "not copied: $file here is not executable"; return; }
   # Hosts can number one user differently, so only an owner without a name goes by its number.
   format=%a:%U:%G; stat -c $format -L "$file" | grep -q UNKNOWN && format=%a:%u:%g
   rights=$(stat -c $format -L "$file") || rights='?'
   for host in "$@"; do
-    # Only the exit code 10 asks for a copy, so a check that fails replaces nothing.
+    # Only the exit code 10 asks for a copy, so a check that fails replaces nothing. stat leaves out a mode's leading zeros.
     # One file that only root can run is no better than another, and an ACL may open the host's file to the server.
     on_host '
       test -n "$sum" && test -e "$file" || exit 10
       found=$(stat -c "$format" "$file")
       only_root() { case $1 in *[0246]:root:root | *[0246]:0:0 | *[0246][0246]:root:* | *[0246][0246]:0:*) ;; *) false ;; esac; }
-      case $found in *[0246][0246][0246]:*:*) exit 10 ;; esac
+      case 00$found in *[0246][0246][0246]:*:*) exit 10 ;; esac
       only_root "$found" && ! only_root "$rights" && exit 10
       kept="WARNING: kept $there, with $found. The original has $rights."
       test -r "$file" || { echo "$kept This login may not read it, so compare its sha256 as root."; exit; }

@@ -125,6 +125,28 @@ class CommandsInAShellTest {
         assertEquals("older 750 vault:vault", hosts.file("bao-1/docs"));
     }
 
+    /// The function stands for a login that isn't the original's owner.
+    @ParameterizedTest
+    @CsvSource({"-r, you may not read it, missing", "-x, copied docs, right 750 vault:vault"})
+    void theRightsOfTheLoginAreNoFaultOfTheOriginal(String denied, String says, String copy)
+            throws IOException {
+        String login = "test() { [ \"$1\" != %s ] && [ \"$@\" ]; }\n".formatted(denied);
+
+        ToolRun run = hosts.paste(login + loop("docs"));
+
+        assertTrue(run.out().contains(says) && !run.out().contains("sha256"), run::out);
+        assertEquals(copy, hosts.file("bao-1/docs"));
+    }
+
+    @Test
+    void aFileWithoutAnyRightsIsMended() throws IOException {
+        hosts.put("bao-1/docs", "right", "0", "vault:vault");
+
+        copy();
+
+        assertEquals(GOOD, hosts.file("bao-1/docs"));
+    }
+
     @Test
     void aWrongDirectoryCopiesNothingFromThePresentOne() throws IOException {
         ToolRun run = hosts.paste(loop("docs").replace("PLUGIN_DIRECTORY", "nowhere"));

@@ -60,6 +60,7 @@ final class FakeHosts {
         standIn(
                 "stat",
                 """
+                [ "$2" != %A ] || { command -p stat "$@"; exit; }
                 for file; do :; done
                 read -r owner < "$file.owner" || exit
                 case $2:$owner in *%G:[0-9]*) owner=UNKNOWN:UNKNOWN;; *%g:root:root) owner=0:0;; *%g:[a-z]*) owner=998:998;; esac
