@@ -320,6 +320,6 @@ final class BuildTrial {
     }
 
     private Optional<Cure> cure() {
-        return FirstBuildText.cure(firstErrors, cluster.traits().product());
+        return FirstBuildText.cure(first, firstErrors, cluster.traits().product());
     }
 }

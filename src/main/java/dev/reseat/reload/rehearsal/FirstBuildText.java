@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /// Says why a rehearsal can't begin with the build that runs now. Its errors must not read like those of the new build. Pure.
 final class FirstBuildText {
@@ -22,6 +23,10 @@ final class FirstBuildText {
 
     private static final String GONE =
             "The file of that build is gone from %s. %s may still have it. Compare the sha256 on each node instead, and make sure that the file is executable";
+
+    /// A healthy plugin can fail in each rehearsal, so this advises no further one.
+    private static final String MAY_BE_HEALTHY =
+            "If %1$s needs variables or options to start, no rehearsal can begin. Otherwise, %1$s may fail at its next start too.";
 
     private FirstBuildText() {}
 
@@ -70,25 +75,33 @@ final class FirstBuildText {
     }
 
     /// Returns the cure for the nodes that can't start the build. A replaced file needs none, because an upgrade can intend that.
-    static Optional<Cure> cure(Map<PlannedNode, String> errors, Product product) {
-        Map<String, List<PlannedNode>> nodesByError = new LinkedHashMap<>();
+    static Optional<Cure> cure(
+            PluginBuild first, Map<PlannedNode, String> errors, Product product) {
+        Map<String, List<PlannedNode>> ofFile = new LinkedHashMap<>();
+        Map<String, List<PlannedNode>> ofProgram = new LinkedHashMap<>();
         errors.forEach((node, words) -> {
             if (!PluginErrorGuide.wrongSum(words)) {
-                nodesByError.computeIfAbsent(words, _ -> new ArrayList<>()).add(node);
+                (blamesFile(words) ? ofFile : ofProgram)
+                        .computeIfAbsent(words, _ -> new ArrayList<>())
+                        .add(node);
             }
         });
-        if (nodesByError.isEmpty()) {
-            return Optional.empty();
-        }
         List<String> cures = new ArrayList<>();
         OtherNodes others = new OtherNodes();
-        nodesByError.forEach(
-                (words, nodes) -> cures.add(others.once(words, cure(words, nodes, product))));
-        boolean chmod = nodesByError.keySet().stream().anyMatch(PluginErrorGuide::notPermitted);
-        cures.add(
-                chmod
-                        ? "Check the other version’s file too, and rehearse again."
-                        : "Then rehearse again.");
+        BiConsumer<String, List<PlannedNode>> addCure =
+                (words, nodes) -> cures.add(others.once(words, cure(words, nodes, product)));
+        if (!ofFile.isEmpty()) {
+            ofFile.forEach(addCure);
+            cures.add("Check the other version’s file too, and rehearse again.");
+        }
+        if (!ofProgram.isEmpty()) {
+            cures.add(MAY_BE_HEALTHY.formatted(first.label()));
+            ofProgram.forEach(addCure);
+        }
+        if (cures.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean chmod = ofFile.keySet().stream().anyMatch(PluginErrorGuide::notPermitted);
         return Optional.of(new Cure(String.join(" ", cures), chmod));
     }
 

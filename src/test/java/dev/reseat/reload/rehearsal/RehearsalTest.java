@@ -919,18 +919,21 @@ class RehearsalTest {
 
     @ParameterizedTest
     @CsvSource({
-        "error loading shared library libx.so, Run ldd",
-        "lstat /plugins/docs: no such file, Copy it there",
-        "path /plugins/docs is not owned by my uid 100, sudo chown 100",
-        "no license, Look for the cause in the server log of bao-2."
+        "error loading shared library libx.so, Run ldd, true",
+        "lstat /plugins/docs: no such file, Copy it there, true",
+        "path /plugins/docs is not owned by my uid 100, sudo chown 100, true",
+        "plugin exited before we could connect, run ldd, false",
+        "API_KEY is not set, Look for the cause in the server log of bao-2., false"
     })
-    void eachCauseOfTheRunningBuildGetsItsCure(String error, String cure) {
+    void eachCauseOfTheRunningBuildGetsItsCure(String error, String cure, boolean liesInTheFile) {
         standbysAnswer(REDIRECT, failed(error));
 
         String text = TrialText.evidence(plan, run().trials()).checks().getFirst().text();
 
         assertTrue(text.contains(cure), text);
-        assertTrue(text.endsWith("check them for the same cause. Then rehearse again."), text);
+        assertTrue(text.contains("check them for the same cause."), text);
+        assertEquals(liesInTheFile, text.contains("rehearse again"), text);
+        assertEquals(!liesInTheFile, text.contains("If v1.0.0 needs variables"), text);
     }
 
     static Stream<Answer> withoutCure() {
