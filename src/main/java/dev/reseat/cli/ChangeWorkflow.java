@@ -446,6 +446,7 @@ final class ChangeWorkflow {
             boolean named = session.needsName(plan);
             CommandEnvironment.Keyboard keys =
                     call.environment().keyboard().orElseThrow(() -> noTerminal(named, own));
+            PlanText.repeatRisks(plan, out);
             boolean byName = named && name.isEmpty();
             String question =
                     byName

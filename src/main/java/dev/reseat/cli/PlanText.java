@@ -73,6 +73,17 @@ final class PlanText {
         out.say("");
     }
 
+    /// Repeats a plan's name and risks for the question, if its copy commands may have pushed them off the screen.
+    static void repeatRisks(ReloadPlan plan, Output out) {
+        if (plan.checks().stream().anyMatch(c -> CopyScript.copies(c.command()))) {
+            out.say(Tone.STRONG, "Plan: " + RunName.of(plan));
+            plan.checks().stream()
+                    .filter(Check::risk)
+                    .map(PlanText::line)
+                    .forEach(line -> out.say(line.tone(), line.text()));
+        }
+    }
+
     private static int firstReload(ReloadPlan plan, PlannedNode node) {
         return plan.steps().stream()
                 .filter(step -> step instanceof Step.Reload && step.asked().equals(node.asked()))
@@ -117,16 +128,7 @@ final class PlanText {
         List<String> copying = new ArrayList<>();
         Comparator<Check> gravest = Comparator.comparing(PlanText::level).reversed();
         for (Check check : checks.stream().sorted(gravest).toList()) {
-            Tone tone =
-                    switch (level(check)) {
-                        case PASS, NOTE -> Tone.PLAIN;
-                        case WARNING -> check.alarming() ? Tone.BAD : Tone.WARNING;
-                        case STOP -> Tone.BAD;
-                    };
-            String text =
-                    "  %-7s  %s [%s]"
-                            .formatted(EnumOptions.of(level(check)), check.text(), check.code());
-            lines.add(new Output.StyledText(tone, text));
+            lines.add(line(check));
             if (CopyScript.copies(check.command())) {
                 copying.add(check.command());
             } else {
@@ -138,6 +140,19 @@ final class PlanText {
             lines.addAll(indented(CopyScript.joined(copying)));
         }
         return lines;
+    }
+
+    private static Output.StyledText line(Check check) {
+        Tone tone =
+                switch (level(check)) {
+                    case PASS, NOTE -> Tone.PLAIN;
+                    case WARNING -> check.alarming() ? Tone.BAD : Tone.WARNING;
+                    case STOP -> Tone.BAD;
+                };
+        String text =
+                "  %-7s  %s [%s]"
+                        .formatted(EnumOptions.of(level(check)), check.text(), check.code());
+        return new Output.StyledText(tone, text);
     }
 
     private static List<Output.StyledText> indented(String command) {

@@ -298,6 +298,19 @@ class CommandsTest {
     }
 
     @Test
+    void aQuestionRepeatsTheRisksOnlyIfCopyCommandsStandBetween() {
+        CommandUser vault = at(SimulatedServer.VAULT_2_0, BadDay.ALL_WELL);
+        String asked = vault.types("").json("reload --due").refused(3, "WITHDRAWN").err();
+        assertTrue(asked.matches("(?s).*scp -p.*warning .*\\[NEEDS_FILE].*Go on.*"), asked);
+
+        String printed = vault.run("reload --due --dry-run").out();
+        assertFalse(printed.matches("(?s).*scp -p.*warning .*"), printed);
+
+        String withoutLoop = user().types("").json("reload --due").err();
+        assertEquals(1, withoutLoop.lines().filter(line -> line.startsWith("Plan: ")).count());
+    }
+
+    @Test
     void aRiskNeedsItsOwnCode() {
         CommandUser user = at(SimulatedServer.OPENBAO_2_7_2, BadDay.ONE_NODE_FAILING);
         Result refused =
