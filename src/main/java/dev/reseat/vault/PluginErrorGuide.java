@@ -387,6 +387,12 @@ public final class PluginErrorGuide {
                             "Set plugin_directory in its configuration and restart the server."),
                     // seen on OpenBao 2.6.2 and 2.7.2
                     new Known(
+                                    "plugin not found in the catalog",
+                                    "{build} isn’t registered.",
+                                    "Register it ({cli} plugin register), or choose a version that the catalog has.")
+                            .clusterWide()
+                            .only(Request.CONNECTION_MOVE),
+                    new Known(
                                     "plugin not found in the catalog|failed to find \\w+ plugin|no plugin found"
                                             + "|unknown backend type",
                                     "{build} isn’t registered.",

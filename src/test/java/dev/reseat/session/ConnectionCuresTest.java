@@ -95,6 +95,7 @@ class ConnectionCuresTest {
         "checksums did not match, sha256sum of the file of pg v2.0.0, 1",
         "error reading from server: EOF, Read the server’s log on bao-0, 1",
         "no license, Look for the cause in the server log of bao-0, 1",
+        "plugin not found in the catalog, choose a version that the catalog has, 0",
         "plugin version mismatch, Register it with the version that it reports, 0"
     })
     void aMoveWhosePluginDoesNotStartNamesTheCure(String error, String cure, int otherNodes)
@@ -103,7 +104,9 @@ class ConnectionCuresTest {
 
         assertTrue(printed.contains(cure), printed);
         assertEquals(otherNodes, printed.split("other nodes", -1).length - 1, printed);
-        assertFalse(printed.contains("Reload the mount"), "that would close all its connections");
+        assertFalse(
+                printed.matches("(?si).*reload the mount.*"),
+                "that would close all its connections");
     }
 
     @ParameterizedTest

@@ -205,10 +205,8 @@ class ConnectionPicturesTest {
     }
 
     private static void cannotStart(SampleWindow window) {
-        String cause = "fork/exec /opt/plugins/oracle-0.12.0: permission denied";
         String error =
-                "error creating database object: invalid database version: 2 errors occurred: * %1$s * %1$s"
-                        .formatted(cause);
+                "error creating database object: invalid database version: fork/exec /opt/plugins/oracle-0.12.0: permission denied";
         send(move(window, ""))
                 .sent(0)
                 .answered(0, new Answer.Failed(400, error, List.of()))

@@ -3,6 +3,7 @@ package dev.reseat.ui.reload.run;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Remark;
 import dev.reseat.reload.ScopeText;
 import dev.reseat.reload.Verdict;
@@ -357,7 +358,10 @@ final class RunCards {
             rest = (VerdictBadge.sentences(verdict)[0] + ". " + rest).strip();
         }
         String beside = verdict.besideWithout(this::hasOwnCard);
-        return ((titleShowsDamage ? withoutDamage(verdict) : rest) + " " + beside).strip();
+        // a connection's sentence can end with the server's words, and the cure must not read like
+        // a part of them
+        String gap = plan.choice().target() instanceof ReloadTarget.Connections ? "\n\n" : " ";
+        return ((titleShowsDamage ? withoutDamage(verdict) : rest) + gap + beside).strip();
     }
 
     private boolean hasOwnCard(Remark remark) {
