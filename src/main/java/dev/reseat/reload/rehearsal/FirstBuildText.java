@@ -24,10 +24,6 @@ final class FirstBuildText {
     private static final String GONE =
             "The file of that build is gone from %s. %s may still have it. Compare the sha256 on each node instead, and make sure that the file is executable";
 
-    /// A healthy plugin can fail in each rehearsal, so this advises no further one.
-    private static final String MAY_BE_HEALTHY =
-            "If %1$s needs variables or options to start, no rehearsal can begin. Otherwise, %1$s may fail at its next start too.";
-
     private FirstBuildText() {}
 
     /// Returns a clause for a replaced file.
@@ -95,7 +91,10 @@ final class FirstBuildText {
             cures.add("Check the other version’s file too, and rehearse again.");
         }
         if (!ofProgram.isEmpty()) {
-            cures.add(MAY_BE_HEALTHY.formatted(first.label()));
+            // A healthy plugin can fail in each rehearsal, so no further one is advised.
+            cures.add(
+                    "If %1$s needs variables or options to start, no rehearsal can begin. Otherwise, %1$s may fail at its next start too."
+                            .formatted(first.label()));
             ofProgram.forEach(addCure);
         }
         if (cures.isEmpty()) {
