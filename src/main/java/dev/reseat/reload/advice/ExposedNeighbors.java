@@ -101,12 +101,17 @@ public record ExposedNeighbors(Set<MountLocation> mounts, Set<MountLocation> bes
                         new FailureInProcess(
                                 run.plan().locate(at.mount()), at.node().name(), after));
             }
-            // The reload has ended the earlier process, so its working mounts have restarted.
             if (!mayRespondUninitialized(at.cell().state(), error)) {
-                processBefore(run, at).ifPresent(safeToRestart::add);
+                addSurvivedRestart(run, at);
             }
         }
 
+        /// The failed reload has ended the mount's earlier process. So the mounts that work in it now have survived a restart.
+        private void addSurvivedRestart(ReloadRun run, ReloadRun.Placed at) {
+            processBefore(run, at).ifPresent(safeToRestart::add);
+        }
+
+        /// A process can be in both sets, for example after a failed reload without a change of version. Then it is safe.
         Set<PluginProcess> unsafeToRestart() {
             Set<PluginProcess> unsafe = new HashSet<>(failedProcesses);
             unsafe.removeAll(safeToRestart);

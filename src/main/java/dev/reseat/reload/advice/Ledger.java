@@ -155,12 +155,12 @@ public final class Ledger {
                         .anyMatch(f -> version.isEmpty() || f.tried().version().equals(version));
     }
 
-    /// Returns the last reload of each mount at each node, if that was no success. The newest comes first.
+    /// Returns the failures and lost answers that no later reload has replaced. A mount can have several. The newest comes first.
     public List<FailedReload> open() {
         return sorted(open);
     }
 
-    /// Returns the failures of builds that their mount has left since.
+    /// Returns the failures and lost answers of builds that their mount has left since.
     public List<FailedReload> past() {
         return sorted(past);
     }

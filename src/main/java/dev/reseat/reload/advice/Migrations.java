@@ -77,12 +77,13 @@ final class Migrations {
         for (ReloadRun.Placed p : atActive) {
             MountLocation mount = plan.locate(p.mount());
             Set<String> nodes = goodNodes.getOrDefault(mount, Set.of());
-            Set<MountLocation> migrated = migratedByWritingBuild.get(Build.of(plan, p.mount()));
-            boolean newlyMigrated =
-                    migrated != null && nodes.contains(p.node().name()) && migrated.add(mount);
+            boolean newlyMigrated = false;
+            if (nodes.contains(p.node().name())) {
+                newlyMigrated = markMigrated(Build.of(plan, p.mount()), mount);
+            }
             boolean hadNoBackend =
                     p.cell().probeBefore() instanceof Probe.Down down && down.noBackend();
-            if (hadNoBackend && plan.traits().hazards().standbyReloadsActive()) {
+            if (hadNoBackend && standbysNeedRestart(plan)) {
                 revived.put(mount, new Revival(ended, new HashSet<>()));
                 repairedNode = p.node().name();
             } else if (hadNoBackend && newlyMigrated) {
@@ -92,6 +93,17 @@ final class Migrations {
         if (repairedNode != null) {
             addLeftDown(run, repairedNode, ended);
         }
+    }
+
+    /// Returns true if the build is a writing one, and the mount wasn't marked yet.
+    private boolean markMigrated(Build build, MountLocation mount) {
+        Set<MountLocation> migrated = migratedByWritingBuild.get(build);
+        return migrated != null && migrated.add(mount);
+    }
+
+    /// On OpenBao 2.5 to 2.7.1, only a restart brings a mount back on a standby. Later versions need one only for a migration.
+    private static boolean standbysNeedRestart(ReloadPlan plan) {
+        return plan.traits().hazards().standbyReloadsActive();
     }
 
     private void addRedirects(ReloadRun run) {

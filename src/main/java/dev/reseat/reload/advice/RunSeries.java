@@ -61,7 +61,9 @@ public record RunSeries(List<ReloadRun> runs) {
     ///
     /// @param before earlier runs of the same cluster and namespace, the oldest first
     public static RunSeries of(List<ReloadRun> before, ReloadRun last) {
-        return lastSeriesOf(lastSeriesOf(linkedByMounts(before, last)).withOtherVersions(before));
+        RunSeries linked = lastSeriesOf(linkedByMounts(before, last));
+        // A run that has set another version meanwhile can end that series, and begin a later one.
+        return lastSeriesOf(linked.withOtherVersions(before));
     }
 
     /// Like [#of(List, ReloadRun)], with every run on the mounts of the series since it began. A repair shares no mount with the
@@ -109,7 +111,7 @@ public record RunSeries(List<ReloadRun> runs) {
     }
 
     /// Links a run to the earlier ones whose mounts it has reloaded. A mount that it has only found down links nothing, because
-    /// another series may have left it so.
+    /// another series may have left it so. The search goes backward, so a linked run's mounts link only still earlier runs.
     private static List<ReloadRun> linkedByMounts(List<ReloadRun> before, ReloadRun last) {
         List<ReloadRun> linked = new ArrayList<>(List.of(last));
         Set<MountPath> mounts = planned(last);

@@ -176,6 +176,7 @@ public final class WayBack {
                 continue;
             }
             replaced.builds().put(new PluginVersion(planned.plugin(), to.get()), before);
+            // Another mount may be set as this one was, and have gone down without being moved.
             replaced.builds()
                     .putIfAbsent(
                             new PluginVersion(planned.plugin(), planned.configuredVersion()),
@@ -191,7 +192,7 @@ public final class WayBack {
             } else if (wasLatest(catalog, planned) && !current.followsLatest()) {
                 add(ways, new To(Mount.LATEST, Pinning.KEEP), current);
             } else {
-                add(ways, catalog, current, before);
+                addIfItCanReturn(ways, catalog, current, before);
             }
         }
         return replaced;
@@ -251,7 +252,7 @@ public final class WayBack {
                 PluginBuild before = buildToReturnTo(catalog, current, replaced.builds());
                 // After the run, the move can have taken down only mounts of its own plugin.
                 if (downInRun.contains(d) || replaced.builds().containsValue(before)) {
-                    add(ways, catalog, current, before);
+                    addIfItCanReturn(ways, catalog, current, before);
                 }
             }
         }
@@ -277,7 +278,8 @@ public final class WayBack {
                         .map(Assessed::mount)
                         .filter(current -> current.configuredVersion().equals(to.version()))
                         .filter(current -> Objects.equals(current.running(), then.before()))
-                        .ifPresent(current -> add(ways, catalog, current, then.before()));
+                        .ifPresent(
+                                current -> addIfItCanReturn(ways, catalog, current, then.before()));
             }
         }
     }
@@ -304,7 +306,7 @@ public final class WayBack {
                         .isPresent();
     }
 
-    private static void add(
+    private static void addIfItCanReturn(
             Map<To, Set<MountPath>> ways,
             Catalog catalog,
             Mount mount,

@@ -18,7 +18,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Finds the builds that have failed twice at a node, with no success there since. The second failure has to be in the series. A crash
-/// or a lost answer counts as a failure. The failures of neighbors have their own count.
+/// or a lost answer counts as a failure. So does a mount's earlier failure as a neighbor.
+/// A separate count holds the runs in which a build starts well, but harms neighbors.
 ///
 /// Example: `docs/` moves to v2.0.0, and goes down on `bao-2`. The next run starts v2.0.0 again, and `docs/` is down there again.
 /// So v2.0.0 has failed twice on `bao-2`, and the adviser recommends the way back instead of a third attempt.

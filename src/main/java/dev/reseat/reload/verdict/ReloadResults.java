@@ -122,7 +122,7 @@ public record ReloadResults(
                 if (receivedRequest(run, p)) {
                     failed.add(unanswered(run, p));
                 }
-            } else if (reloadCouldHelp(run, p)) {
+            } else if (!run.onlyCannotSave(p.place()) && !tainted(p)) {
                 findFailure(run, p, stepsWithDownMount).ifPresent(failed::add);
             }
         }
@@ -158,10 +158,6 @@ public record ReloadResults(
         return !p.cell().state().bad()
                 && run.errorBeforeFailover(p.place()).isEmpty()
                 && run.steps().get(run.stepOf(p.place())).unanswered();
-    }
-
-    private static boolean reloadCouldHelp(ReloadRun run, Placed p) {
-        return !run.onlyCannotSave(p.place()) && !tainted(p);
     }
 
     /// After a failed start, a mount tries its old build, whose sum a shared file no longer has. The first error names the cause.
@@ -432,6 +428,7 @@ public record ReloadResults(
                 && (plan.says(Check.Code.ABSENT_NODES) || plan.says(Check.Code.NEEDS_FILE));
     }
 
+    /// An error that names no mount falls on each mount of its step, unless one that is down accounts for it.
     private static Optional<FailedReload> findFailure(
             ReloadRun run, Placed p, Set<Integer> stepsWithDownMount) {
         if (p.cell().state() instanceof CellState.Down(String words)) {

@@ -131,28 +131,28 @@ public final class SharedFiles {
             return doubtUnlessHighest(row, rows(row));
         }
         Plugin tried = row(start).orElseThrow();
-        boolean ownBuild = sameProgram(row, tried);
-        if (ownBuild && start.ran()) {
+        boolean triedThisBuild = sameProgram(row, tried);
+        if (triedThisBuild && start.ran()) {
             return Optional.empty();
         }
-        if (!ownBuild && !start.ran()) {
-            return doubtUnlessHighest(row, possibleAfterWrongSum(row, start, tried));
+        if (triedThisBuild) {
+            String why = fileHad("another sha256", row, start);
+            return Optional.of(new Doubt(row, rivals.getFirst(), why, start.mount()));
         }
-        String why =
-                "the file of %s had %s on %s on %s"
-                        .formatted(
-                                row.fullName(),
-                                ownBuild
-                                        ? "another sha256"
-                                        : "the build of " + tried.build().label(),
-                                start.node().name(),
-                                FailedReload.when(start.at()));
-        return Optional.of(
-                new Doubt(
-                        row,
-                        ownBuild ? rivals.getFirst() : tried,
-                        why,
-                        ownBuild ? start.mount() : null));
+        if (start.ran()) {
+            String why = fileHad("the build of " + tried.build().label(), row, start);
+            return Optional.of(new Doubt(row, tried, why, null));
+        }
+        return doubtUnlessHighest(row, possibleAfterWrongSum(row, start, tried));
+    }
+
+    private static String fileHad(String content, Plugin row, FileStart start) {
+        return "the file of %s had %s on %s on %s"
+                .formatted(
+                        row.fullName(),
+                        content,
+                        start.node().name(),
+                        FailedReload.when(start.at()));
     }
 
     /// The file may have got the missing build since. So a wrong sum rules that build out only while its failure stands.
