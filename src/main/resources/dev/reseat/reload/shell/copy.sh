@@ -1,7 +1,7 @@
 #!/bin/sh
 # Copies plugins to other nodes, and never replaces a file that may be good.
 #
-# FileCommands prints this with the hosts, the calls, and the functions that they need. The user pastes it into sh, bash or zsh.
+# CopyScript prints this with the hosts, the calls, and the functions that they need. The user pastes it into sh, bash or zsh.
 # Comments are left out, because "#" is an error at the prompt of zsh. So notes for the user are arguments of ":".
 # The subshell keeps the user's directory and variables, and "exit" ends only that.
 (
@@ -9,7 +9,7 @@
 directory=PLUGIN_DIRECTORY
 set -- SSH_HOSTS_OF_THE_STANDBYS
 : 'A copy loses capabilities from setcap, so set them again on that host.'
-cd "$directory" || exit
+cd "${directory:?}" || exit
 result=0 format='' rights=''
 report_failure() { echo "WARNING: $1"; result=1; }
 

@@ -67,9 +67,10 @@ class CommandsInAShellTest {
         assertEquals(0, run.exit());
     }
 
+    /// A static busybox prefers its own tools to the stand-ins.
     private void needs(String shell) throws IOException {
-        String program = shell.split(" ", -1)[0];
-        assumeTrue(hosts.paste("command -v " + program).exit() == 0, program + " isn't installed");
+        String owner = hosts.paste(shell + " -c 'stat -c %a:%U:%G docs'").out();
+        assumeTrue(owner.contains("vault:vault"), shell + " is missing, or has its own stat");
     }
 
     /// The first original is wrong. What follows the commands shows whether the shell has gone on.
@@ -147,9 +148,10 @@ class CommandsInAShellTest {
         assertEquals(GOOD, hosts.file("bao-1/docs"));
     }
 
-    @Test
-    void aWrongDirectoryCopiesNothingFromThePresentOne() throws IOException {
-        ToolRun run = hosts.paste(loop("docs").replace("PLUGIN_DIRECTORY", "nowhere"));
+    @ParameterizedTest
+    @ValueSource(strings = {"nowhere", "", "my no-such-command"})
+    void aWrongDirectoryCopiesNothingFromThePresentOne(String directory) throws IOException {
+        ToolRun run = hosts.paste(loop("docs").replace("PLUGIN_DIRECTORY", directory));
 
         assertEquals("", run.out());
         assertEquals(1, run.exit());

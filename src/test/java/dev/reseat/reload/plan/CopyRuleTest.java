@@ -43,9 +43,9 @@ class CopyRuleTest {
     @TempDir private Path folder;
 
     /// A file as [FakeHosts#file] formats it. Each user is only in the group of the same name.
-    private record File(String text) {
+    record File(String text) {
         private String part(int index) {
-            return text.split("[ :]")[index];
+            return text.split("[ :]", -1)[index];
         }
 
         boolean missing() {
