@@ -123,6 +123,7 @@ public record ReloadResults(
                     failed.add(unanswered(run, p));
                 }
             } else if (!run.onlyCannotSave(p.place()) && !tainted(p)) {
+                // No reload helps a mount that only can't save, or is tainted.
                 findFailure(run, p, stepsWithDownMount).ifPresent(failed::add);
             }
         }
