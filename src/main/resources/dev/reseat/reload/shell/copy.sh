@@ -9,7 +9,7 @@
 directory=PLUGIN_DIRECTORY
 set -- SSH_HOSTS_OF_THE_STANDBYS
 : 'A copy loses capabilities from setcap, so set them again on that host.'
-cd "${directory:?}" || exit
+: "${1:?name at least one host}"; cd "${directory:?}" || exit
 result=0 format='' rights=''
 report_failure() { echo "WARNING: $1"; result=1; }
 
@@ -32,7 +32,8 @@ copy_file() {
   format=%a:%U:%G; stat -c $format -L "$file" | grep -q UNKNOWN && format=%a:%u:%g
   rights=$(stat -c $format -L "$file") || rights='?'
   for host in "$@"; do
-    # Only the exit code 10 asks for a copy, so a check that fails replaces nothing. stat leaves out a mode's leading zeros.
+    # The exit code 10 asks for a copy, and 11 keeps the file. Any other fails, because a forced command can end with 0.
+    # stat leaves out a mode's leading zeros.
     # One file that only root can run is no better than another, and an ACL may open the host's file to the server.
     on_host '
       test -n "$sum" && test -e "$file" || exit 10
@@ -41,13 +42,14 @@ copy_file() {
       case 00$found in *[0246][0246][0246]:*:*) exit 10 ;; esac
       only_root "$found" && ! only_root "$rights" && exit 10
       kept="WARNING: kept $there, with $found. The original has $rights."
-      test -r "$file" || { echo "$kept This login may not read it, so compare its sha256 as root."; exit; }
+      test -r "$file" || { echo "$kept This login may not read it, so compare its sha256 as root."; exit 11; }
       actual=$(sha256sum < "$file") || exit 1
       test "${actual%% *}" = "$sum" || exit 10
       test -x "$file" && test "$found" = "$rights" && echo "$there is right already, with $found" ||
         echo "$kept Check that the server can run both."
+      exit 11
     ' < /dev/null
-    case $? in 0) continue ;; 10) ;; *) report_failure "not copied: the check of $file on $host has failed"; continue ;; esac
+    case $? in 11) continue ;; 10) ;; *) report_failure "not copied: the check of $file on $host has failed"; continue ;; esac
     # The copy gets another name first, because a server may start the file meanwhile. chmod restores setgid, which chown clears.
     scp -p "$file" "${host}:$directory/$file.new" && on_host '
       test -z "$sum" || echo "$sum  $file.new" | sha256sum -c || exit 1

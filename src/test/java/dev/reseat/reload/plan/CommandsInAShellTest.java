@@ -109,6 +109,22 @@ class CommandsInAShellTest {
     }
 
     @Test
+    void anEmptyListOfHostsFails() throws IOException {
+        ToolRun run = hosts.paste(loop("docs").replaceAll("SSH_HOST_OF_\\S+", ""));
+
+        assertTrue(run.err().contains("name at least one host"), run::err);
+        assertEquals(1, run.exit());
+    }
+
+    @Test
+    void aHostThatRunsNoCheckFails() throws IOException {
+        hosts.standIn("ssh", "exit 0");
+
+        assertEquals(1, copy().exit());
+        assertEquals("missing", hosts.file("bao-1/docs"));
+    }
+
+    @Test
     void aFileWhoseSumCannotBeComputedIsKept() throws IOException {
         hosts.standIn("sha256sum", "[ \"$1\" = -c ] && command -p sha256sum -c");
         hosts.put("bao-1/docs", "right", "755", "vault:vault");
