@@ -237,7 +237,10 @@ final class StandbyFiles {
                             : " of its signed release");
         }
         String file = file(row);
-        String where = fromImage(row) ? "from its image, " : file.equals("FILE") ? "" : file + ", ";
+        String where =
+                fromImage(row)
+                        ? "from its image, "
+                        : file.equals(CopyScript.UNKNOWN_FILE) ? "" : file + ", ";
         return where
                 + (row.build().withoutSum()
                         ? "no sha256"
@@ -375,7 +378,7 @@ final class StandbyFiles {
                 .known()
                 .flatMap(c -> c.file(row))
                 .filter(name -> PLAIN.matcher(name).matches())
-                .orElse("FILE");
+                .orElse(CopyScript.UNKNOWN_FILE);
     }
 
     /// Returns the commands that compare the file of a row with its sha256.

@@ -19,11 +19,19 @@ import java.util.stream.Collectors;
 /// Fills in `copy.sh`, which copies plugins to other nodes. No API tells the directory or the hosts, so the user fills those in.
 /// Callers pass only paths that a shell takes literally.
 public final class CopyScript {
+    /// Stands for the name of a file that isn't known, or that a shell wouldn't take literally.
+    public static final String UNKNOWN_FILE = "FILE";
+
     private static final String SET_HOSTS = "set -- ";
     private static final String UNKNOWN_HOSTS = SET_HOSTS + "SSH_HOSTS_OF_THE_STANDBYS";
     private static final String SAMPLE_CALL = "copy_file FILE SHA256 \"$@\"";
     private static final String COPY_FILE = "copy_file";
     private static final String COPY_FOLDER = "copy_folder";
+    private static final String UNKNOWN_FILE_NOTE =
+            ": 'Also replace each FILE near the end with the name of the plugin file whose sha256 follows it.'";
+    private static final String FOLDER_NOTE =
+            ": 'The folder of a signed release replaces the one on each host, with the owner and mode that it has here."
+                    + " Check both first, because a wrong one takes mounts down at the next failover.'";
     private static final String TEMPLATE = withoutComments();
 
     private CopyScript() {}
@@ -89,7 +97,20 @@ public final class CopyScript {
                 script = script.replaceFirst("(?ms)^" + function + "\\(\\) \\{$.*?^\\}\n", "");
             }
         }
-        return script.replace(UNKNOWN_HOSTS, hosts).replace(SAMPLE_CALL, String.join("\n", calls));
+        return script.replace(UNKNOWN_HOSTS, withNotes(hosts, calls))
+                .replace(SAMPLE_CALL, String.join("\n", calls));
+    }
+
+    /// Puts the notes for these calls below the hosts, where the user fills in before pasting.
+    private static String withNotes(String hosts, Set<String> calls) {
+        List<String> lines = new ArrayList<>(List.of(hosts));
+        if (calls.stream().anyMatch(call -> isCall(call, COPY_FILE + " " + UNKNOWN_FILE))) {
+            lines.add(UNKNOWN_FILE_NOTE);
+        }
+        if (calls.stream().anyMatch(call -> isCall(call, COPY_FOLDER))) {
+            lines.add(FOLDER_NOTE);
+        }
+        return String.join("\n", lines);
     }
 
     private static String call(String function, String path, PluginBuild build) {

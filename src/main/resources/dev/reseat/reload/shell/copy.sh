@@ -1,7 +1,7 @@
 #!/bin/sh
 # Copies plugins to other nodes, and never replaces a file that may be good.
 #
-# CopyScript prints this with the hosts, the calls, and the functions that they need. The user pastes it into sh, bash or zsh.
+# CopyScript prints this with the hosts, the calls, and the notes and functions that they need. The user pastes it into sh, bash or zsh.
 # Comments are left out, because "#" is an error at the prompt of zsh. So notes for the user are arguments of ":".
 # The subshell keeps the user's directory and variables, and "exit" ends only that.
 (
@@ -57,7 +57,7 @@ copy_file() {
       chown -- "${rights#*:}" "$file.new" && chmod "${rights%%:*}" "$file.new" &&
         test "$(stat -c "$format" "$file.new")" = "$rights" || echo "WARNING: check the owner and mode of $there"
       mv "$file.new" "$file" && echo "copied $there, with $(stat -c "$format" "$file")"
-    ' < /dev/null || report_failure "the copy of $file to $host has failed"
+    ' < /dev/null || report_failure "the copy of $file to $host has failed, and may have left $directory/$file.new there"
   done
 }
 

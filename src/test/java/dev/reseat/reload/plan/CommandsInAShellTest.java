@@ -142,6 +142,27 @@ class CommandsInAShellTest {
         assertEquals("older 750 vault:vault", hosts.file("bao-1/docs"));
     }
 
+    @Test
+    void aFailedCopyNamesTheFileThatItLeaves() throws IOException {
+        hosts.standIn("scp", "echo righ > \"../${3%%:*}/${3#*:}\"; false");
+
+        ToolRun run = copy();
+
+        assertTrue(Files.exists(folder.resolve("bao-1/docs.new")));
+        assertTrue(run.out().contains("bao-1 has failed, and may have left ./docs.new"), run::out);
+    }
+
+    @Test
+    void theNotesRunNothing() throws IOException {
+        hosts.put("active/docs_2.0.0_linux_amd64/docs", "right", "750", "vault:vault");
+        String both = CopyScript.joined(List.of(loop("docs_2.0.0_linux_amd64/docs"), loop("a b")));
+
+        ToolRun run = hosts.paste(both.replace("FILE", "docs"));
+
+        assertEquals("", run.err());
+        assertEquals(GOOD, hosts.file("bao-2/docs"));
+    }
+
     /// The function stands for a login that isn't the original's owner.
     @ParameterizedTest
     @CsvSource({"-r, you may not read it, missing", "-x, copied docs, right 750 vault:vault"})
