@@ -1,6 +1,7 @@
 package dev.reseat.release;
 
 import dev.reseat.release.ProgramCheck.Code;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -178,10 +179,11 @@ public final class Program {
         return compared;
     }
 
-    /// Writes the program as an executable file, whole or not at all. Blocks.
+    /// Writes the program as an executable file, whole or not at all. A file that already holds it only gets its mode. Blocks.
     ///
     /// @param mayReplace allows replacing a file with other content
     public void save(Path file, boolean mayReplace) throws ReleaseException {
-        new ProgramCopy(this, file.toAbsolutePath()).write(mayReplace);
+        new ProgramCopy(this, file.toAbsolutePath(), Files::setPosixFilePermissions)
+                .write(mayReplace);
     }
 }

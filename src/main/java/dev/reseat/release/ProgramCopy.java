@@ -12,26 +12,35 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
 
 /// Saves a program. Its file appears only once it has the sum that the user saw.
 ///
 /// @param target an absolute path
-record ProgramCopy(Program program, Path target) {
+record ProgramCopy(Program program, Path target, Chmod chmod) {
+    private static final Set<PosixFilePermission> MODE =
+            Set.copyOf(PosixFilePermissions.fromString("rwxr-xr-x"));
+
+    /// Lets a test refuse a mode, which no file system does to the file's owner.
+    interface Chmod {
+        void set(Path file, Set<PosixFilePermission> mode) throws IOException;
+    }
+
     void write(boolean mayReplace) throws ReleaseException {
         try {
             check(mayReplace);
+            if (keepInPlace()) {
+                return;
+            }
             Path part = Files.createTempFile(target.resolveSibling("."), ".reseat-", ".part");
             try {
                 extract(part);
                 if (!holdsProgram(part)) {
                     throw failed(program.shippedAs() + " has changed since it was read");
                 }
-                PosixFileAttributeView rights =
-                        Files.getFileAttributeView(part, PosixFileAttributeView.class);
-                if (rights != null) {
-                    rights.setPermissions(PosixFilePermissions.fromString("rwxr-xr-x"));
-                }
+                setMode(part);
                 Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
             } finally {
                 Files.deleteIfExists(part);
@@ -52,6 +61,37 @@ record ProgramCopy(Program program, Path target) {
             throw failed("that would replace its archive");
         } else if (!mayReplace && !holdsProgram(target)) {
             throw failed("another file has that name");
+        }
+    }
+
+    /// Keeps a file that already holds the program, because a new one would lose its owner and capabilities.
+    /// A symbolic link isn't kept, because its mode is that of a file which the user hasn't named.
+    ///
+    /// @return false if the target must be written
+    private boolean keepInPlace() {
+        try {
+            if (!Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS) || !holdsProgram(target)) {
+                return false;
+            }
+            setMode(target);
+            return true;
+        } catch (IOException _) {
+            // The folder may allow replacing a file that this user can't read or change.
+            return false;
+        }
+    }
+
+    private void setMode(Path file) throws IOException {
+        if (Files.getFileAttributeView(file, PosixFileAttributeView.class) == null) {
+            return;
+        }
+        try {
+            chmod.set(file, MODE);
+        } catch (IOException e) {
+            // Only the owner may set a mode, even the one that the file has.
+            if (!Files.getPosixFilePermissions(file).equals(MODE)) {
+                throw e;
+            }
         }
     }
 

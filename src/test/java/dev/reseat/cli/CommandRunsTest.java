@@ -1,5 +1,6 @@
 package dev.reseat.cli;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,8 +17,10 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +88,36 @@ class CommandRunsTest {
                                 "--yes",
                                 "--json"))
                 .ends(0);
+    }
+
+    @Test
+    void savingAgainKeepsTheFile() throws IOException {
+        CommandUser user = at(SimulatedServer.OPENBAO_2_7_2, BadDay.ALL_WELL);
+        byte[] content = Shipped.elf(Shipped.AMD64, "");
+        Path program = Shipped.file("corp-sso_v1.1.0", content).in(folder);
+        Path plugins = Files.createDirectory(folder.resolve("plugins"));
+        Path saved = plugins.resolve("new");
+        FileTime earlier = FileTime.from(Instant.parse("2020-01-01T00:00:00Z"));
+        started.getLast().copyProgram("new", Shipped.sha256(content));
+        List<String> command =
+                List.of(
+                        "register",
+                        program.toString(),
+                        "--name",
+                        "corp-sso",
+                        "--command",
+                        "new",
+                        "--save",
+                        plugins.toString(),
+                        "--yes");
+
+        user.run(command).ends(0);
+        Files.setLastModifiedTime(saved, earlier);
+        Result again = user.run(command).ends(0);
+
+        assertTrue(again.out().contains("Saved " + saved), again::out);
+        assertArrayEquals(content, Files.readAllBytes(saved));
+        assertEquals(earlier, Files.getLastModifiedTime(saved));
     }
 
     @Test
