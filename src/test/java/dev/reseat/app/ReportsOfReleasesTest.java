@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// `1128d804` has rehearsals that ask the standbys first, and a move to a build that exits at once, with its way back.
 /// `c6c36397` has a cure that names one node, and a step-down whose plan has the copy loop.
 /// `944cb17b` has the cure for a file's mode in a pod, and a connection's failed move.
+/// `9167b4d8` has the copy loop that keeps good files, and a connection that is down after its engine's reload.
 class ReportsOfReleasesTest {
     private static final Path STORED = Path.of("src/test/resources/stored");
     private static final Pattern IN_UTC = Pattern.compile("[0-9-]{10} [0-9:]{8} \\+00:00");
@@ -52,7 +53,10 @@ class ReportsOfReleasesTest {
         "c6c36397, json, 5",
         "944cb17b, md, 5",
         "944cb17b, csv, 5",
-        "944cb17b, json, 5"
+        "944cb17b, json, 5",
+        "9167b4d8, md, 5",
+        "9167b4d8, csv, 5",
+        "9167b4d8, json, 5"
     })
     void reportsOfOldRunsStayByteForByte(String commit, String extension, int count)
             throws IOException {

@@ -25,11 +25,13 @@ import dev.reseat.profile.ClusterIdentity;
 import dev.reseat.profile.ClusterMemory;
 import dev.reseat.profile.Directories;
 import dev.reseat.profile.SavedConnection;
+import dev.reseat.reload.Check;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.ReportFormat;
 import dev.reseat.reload.rehearsal.TemporaryMount;
+import dev.reseat.reload.shell.CopyScript;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.StepState;
 import dev.reseat.session.Connection;
@@ -234,7 +236,8 @@ class StoredByReleasesTest {
         "4bb2a9c4, 127.0.60.11, d01a18fc-2870-c020-76e7-595aab1fc4cd a1cbabab-260e-b47d-4a66-1f2b1be0679e",
         "1128d804, 127.0.61.11, 84217395-494e-263c-8e45-cd798eac2ce1 216d71c2-3808-ea1a-82d2-4a9fdfc9aa68",
         "c6c36397, 127.0.62.11, f98bcb82-39e5-24ff-932b-dca74a7863fd",
-        "944cb17b, 127.0.63.11, c84db042-f1a4-7b38-bf77-f743fac60828"
+        "944cb17b, 127.0.63.11, c84db042-f1a4-7b38-bf77-f743fac60828",
+        "9167b4d8, 127.0.52.11, 6a0c20fb-81e3-170f-0fb2-ddde2e38aa9f"
     })
     void connectionsOfRealServersKeepTheirClusterIds(String commit, String last, String ids) {
         assertEquals(
@@ -406,6 +409,7 @@ class StoredByReleasesTest {
     /// Those of `1128d804` ask standbys before a rehearsal, go back to a restored file, and repeat the note about a restart.
     /// Those of `c6c36397` have commands with `test -x`, and none was killed.
     /// Those of `944cb17b` have a connection's failed move without a cure, and a failure in Kubernetes. None was killed.
+    /// Those of `9167b4d8` have copy loops, a connection's failed move, and an engine's reload that takes one down. None was killed.
     /// Each release has itself ended all killed runs but the last.
     @ParameterizedTest
     @CsvSource({
@@ -419,7 +423,8 @@ class StoredByReleasesTest {
         "4bb2a9c4, 18, a1cab92f",
         "1128d804, 11, 423202b3",
         "c6c36397, 5, none",
-        "944cb17b, 5, none"
+        "944cb17b, 5, none",
+        "9167b4d8, 5, none"
     })
     void runsReadAsTheyDid(String commit, int count, String killed) throws IOException {
         CommandUser user = new CommandUser(written(commit).state());
@@ -462,6 +467,33 @@ class StoredByReleasesTest {
         assertEquals(
                 List.of(true, true, false),
                 last.nodes().stream().map(n -> last.askedByHand(read, n)).toList());
+    }
+
+    /// The step-down has one loop for the mounts' plugin, and one for both versions of the connections' plugin.
+    @Test
+    void storedCopyLoopsStillMerge() throws Exception {
+        List<String> loops =
+                plan("9167b4d8", "c00f3b84").checks().stream()
+                        .map(Check::command)
+                        .filter(CopyScript::copies)
+                        .toList();
+
+        String merged = CopyScript.joined(loops);
+
+        assertEquals(2, loops.size());
+        assertEquals(
+                List.of("SSH_HOST_OF_node-2 SSH_HOST_OF_node-3"), linesAfter("set -- ", merged));
+        assertEquals(3, linesAfter("copy_file ", merged).size());
+        assertEquals(
+                linesAfter("copy_file ", String.join("\n", loops)),
+                linesAfter("copy_file ", merged));
+    }
+
+    private static List<String> linesAfter(String start, String script) {
+        return script.lines()
+                .filter(line -> line.startsWith(start))
+                .map(line -> line.substring(start.length()))
+                .toList();
     }
 
     private ReloadPlan plan(String commit, String run) throws Exception {
@@ -515,6 +547,8 @@ class StoredByReleasesTest {
     /// `c6c36397`: On Vault, `payroll/` couldn't initialize after a step-down.
     ///
     /// `944cb17b`: On Vault, `billing/` couldn't initialize.
+    ///
+    /// `9167b4d8`: On Vault, `billing/` couldn't initialize, and a connection of `reports/` is down. One of `orders/` has kept its version.
     @ParameterizedTest
     @CsvSource({
         "edd6dc3c, openbao, 6",
@@ -534,7 +568,8 @@ class StoredByReleasesTest {
         "1128d804, openbao, 0",
         "1128d804, vault, 1",
         "c6c36397, vault, 1",
-        "944cb17b, vault, 1"
+        "944cb17b, vault, 1",
+        "9167b4d8, vault, 2"
     })
     void failuresThatStoodStillStand(String commit, String server, int count) throws IOException {
         JsonNode status = status(commit, server);
@@ -564,7 +599,8 @@ class StoredByReleasesTest {
         "4bb2a9c4, vault",
         "1128d804, vault",
         "c6c36397, vault",
-        "944cb17b, vault"
+        "944cb17b, vault",
+        "9167b4d8, vault"
     })
     void failuresThatStoodAreNotesAfterALateUpgrade(String commit, String server)
             throws IOException {
