@@ -10,6 +10,7 @@ import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.Ledger;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.execute.CheckAgain;
+import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.ProgramRow;
 import dev.reseat.reload.rehearsal.RehearsalResult;
@@ -44,6 +45,7 @@ public final class FakeRuns implements Runs {
     private final String refusal;
     private final List<ReloadPlan> started = new CopyOnWriteArrayList<>();
     private final List<String> asked = new ArrayList<>();
+    private final List<ReloadEvent> events = new CopyOnWriteArrayList<>();
     private Consumer<Progress> publish = _ -> {};
     private @Nullable Progress progress;
     private Instant now = SampleCluster.READ;
@@ -96,6 +98,7 @@ public final class FakeRuns implements Runs {
             return new Refusal(Refusal.Code.NOT_RECORDED, refusal);
         }
         publish = taker;
+        events.clear();
         if (!recording) {
             show(new Progress(ReloadRun.of(plan), ""));
         }
@@ -243,6 +246,11 @@ public final class FakeRuns implements Runs {
         return Objects.requireNonNull(progress, "no run was begun").run();
     }
 
+    /// Returns the newest run as a journal would keep it.
+    public Journal.Stored stored() {
+        return new Journal.Stored(run().plan(), List.copyOf(events));
+    }
+
     private void show(Progress next) {
         progress = next;
         publish.accept(next);
@@ -262,7 +270,9 @@ public final class FakeRuns implements Runs {
 
     /// Adds an event and advances the time by 200 ms.
     public FakeRuns then(LongFunction<ReloadEvent> event) {
-        show(new Progress(run().after(event.apply(run().last() + 1)), notRecorded));
+        ReloadEvent next = event.apply(run().last() + 1);
+        events.add(next);
+        show(new Progress(run().after(next), notRecorded));
         now = now.plusMillis(200);
         return this;
     }

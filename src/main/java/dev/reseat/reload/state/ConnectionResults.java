@@ -12,6 +12,7 @@ import dev.reseat.reload.Step;
 import dev.reseat.reload.Verdict;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.plugins.MountPath;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -35,11 +36,20 @@ public record ConnectionResults(List<AtNode> all, List<String> untold) {
     private record Place(MountPath engine, String node) {}
 
     public static ConnectionResults of(ReloadRun run) {
+        return of(run, Instant.MAX);
+    }
+
+    /// Leaves out the checks after the verdict.
+    public static ConnectionResults atEnd(ReloadRun run) {
+        return of(run, run.endedAt().orElse(Instant.MAX));
+    }
+
+    private static ConnectionResults of(ReloadRun run, Instant until) {
         Map<Config, AtNode> worst = new HashMap<>();
         Set<String> untold = new LinkedHashSet<>();
         Set<MountPath> unchecked = engines(run);
         long takenOver = run.takenOver().map(ReloadEvent::number).orElse(0L);
-        for (ConnectionsChecked check : newest(run)) {
+        for (ConnectionsChecked check : newest(run, until)) {
             unchecked.remove(check.engine());
             if (!check.untold().isEmpty()) {
                 untold.add(check.engine() + " (" + check.untold() + ")");
@@ -110,10 +120,13 @@ public record ConnectionResults(List<AtNode> all, List<String> untold) {
     }
 
     /// Drops the checks that later ones replace. If standbys run no plugins, only one node counts at a time.
-    private static Collection<ConnectionsChecked> newest(ReloadRun run) {
+    private static Collection<ConnectionsChecked> newest(ReloadRun run, Instant until) {
         boolean moves = run.plan().changesSettings();
         Map<Object, ConnectionsChecked> newest = new LinkedHashMap<>();
         for (ConnectionsChecked check : run.connectionChecks()) {
+            if (check.at().isAfter(until)) {
+                continue;
+            }
             newest.put(
                     moves
                             ? check.results().getFirst().connection()
@@ -139,6 +152,15 @@ public record ConnectionResults(List<AtNode> all, List<String> untold) {
 
     /// Says what is down, without a period. Empty if nothing is.
     public String downSentence() {
+        return downSentence(" is", " are");
+    }
+
+    /// Says what was down, if it isn't known how the connections are now.
+    public String formerly() {
+        return downSentence(" was", " were");
+    }
+
+    private String downSentence(String one, String many) {
         List<AtNode> down = down();
         if (down.isEmpty()) {
             return "";
@@ -146,8 +168,8 @@ public record ConnectionResults(List<AtNode> all, List<String> untold) {
         List<String> nodes = down.stream().map(AtNode::node).distinct().toList();
         String subject =
                 down.size() == 1
-                        ? "The connection " + down.getFirst().result().connection() + " is"
-                        : Plurals.of(down.size(), "database connection") + " are";
+                        ? "The connection " + down.getFirst().result().connection() + one
+                        : Plurals.of(down.size(), "database connection") + many;
         return "%s down on %s".formatted(subject, Plurals.some(nodes));
     }
 

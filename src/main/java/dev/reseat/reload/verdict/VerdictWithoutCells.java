@@ -79,6 +79,35 @@ final class VerdictWithoutCells {
                         .formatted(rehearsal.mount()));
     }
 
+    /// See [FailedChange#of].
+    Optional<FailedChange> failedChange() {
+        if (sent().isEmpty() || !ConnectionResults.of(run).down().isEmpty()) {
+            return Optional.empty();
+        }
+        Answer answer = run.answer(sent().getLast().number()).orElse(null);
+        if (answer instanceof Answer.Failed failed) {
+            return failedChange(failed.words(), advice(failed));
+        }
+        // The verdict says in its own words which right is missing, and who holds a request.
+        if (answer instanceof Answer.Refused r && r.status() != 403 && !r.held()) {
+            return failedChange(r.words(), "");
+        }
+        return Optional.empty();
+    }
+
+    private Optional<FailedChange> failedChange(String error, String cure) {
+        return switch (plan.choice().target()) {
+            case ReloadTarget.CatalogEntry entry ->
+                    Optional.of(new FailedChange(notChanged(entry), error, cure, ""));
+            case ReloadTarget.Connections moved -> {
+                String open = ConnectionResults.of(run).openSentences();
+                String rest = joined(List.of(nowUsing(moved), open, rest(moved)));
+                yield Optional.of(new FailedChange(notMoved(moved), error, cure, rest));
+            }
+            default -> Optional.empty();
+        };
+    }
+
     /// Says why a request changed nothing, or may have. Empty after a success.
     ///
     /// @param not what didn't happen, as a clause
@@ -163,9 +192,11 @@ final class VerdictWithoutCells {
         String done = label + (adds ? " is in the catalog" : " is no longer in the catalog");
         boolean again = plan.says(Check.Code.ALREADY_REGISTERED);
         String maybe = again ? label + " has its new arguments and environment" : done;
-        String not = label + (adds ? " wasn’t registered" : " wasn’t removed");
         Optional<Verdict> failure =
-                unsuccessful(plan.steps().getFirst(), not, "It’s unknown whether " + maybe);
+                unsuccessful(
+                        plan.steps().getFirst(),
+                        notChanged(entry),
+                        "It’s unknown whether " + maybe);
         if (run.listed().isEmpty()
                 || failure.filter(t -> again || t.word() != UNKNOWN).isPresent()) {
             return failure.orElse(
@@ -180,6 +211,10 @@ final class VerdictWithoutCells {
                 : new Verdict(FAILED, isNot(label, adds), "");
     }
 
+    private static String notChanged(ReloadTarget.CatalogEntry entry) {
+        return entry.label() + (entry.removes() ? " wasn’t removed" : " wasn’t registered");
+    }
+
     private static String isNot(String label, boolean added) {
         return added
                 ? "The catalog has no %s with this sha256. The program may report another version itself."
@@ -191,44 +226,16 @@ final class VerdictWithoutCells {
     /// version: then it is down. No other one is moved after that.
     private Verdict connections(ReloadTarget.Connections moved) {
         Step last = sent().getLast();
-        String subject =
-                last instanceof Step.MoveConnection c
-                        ? c.subject(plan)
-                        : "the pin of " + moved.plugin();
         Optional<Verdict> failure =
                 unsuccessful(
                         last,
-                        last instanceof Step.MoveConnection
-                                ? subject + " keeps its version"
-                                : "Nothing was moved, because " + subject + " couldn’t be changed",
-                        "It’s unknown whether " + subject + " has moved");
+                        notMoved(moved),
+                        "It’s unknown whether " + lastSubject(moved) + " has moved");
         ConnectionResults results = ConnectionResults.of(run);
-        List<Step> moves =
-                plan.steps().stream().filter(Step.MoveConnection.class::isInstance).toList();
-        long done =
-                moves.stream()
-                        .filter(s -> state(s) instanceof StepState.Ended(_, Answer.Done _))
-                        .count();
-        long left = moves.stream().filter(s -> s.number() > last.number()).count();
-        String now =
-                done == 0
-                        ? ""
-                        : "%s now %s %s %s."
-                                .formatted(
-                                        Plurals.of(done, "connection"),
-                                        done == 1 ? "uses" : "use",
-                                        moved.plugin(),
-                                        moved.label());
-        boolean pinned =
-                plan.steps().getFirst() instanceof Step.PinConnections pin
-                        && state(pin) instanceof StepState.Ended(_, Answer.Done _);
-        String pin =
-                pinned
-                        ? "%s is pinned to %s, which each of its connections starts when it opens next."
-                                .formatted(moved.plugin(), moved.version())
-                        : "";
-        String unchanged = left == 0 ? "" : Plurals.of(left, "connection") + " not changed.";
-        String rest = joined(List.of(unchanged, leftOut(moved), pin));
+        long done = movesDone();
+        long left = movesLeft();
+        String now = nowUsing(moved);
+        String rest = rest(moved);
         String open = results.openSentences();
         if (!results.down().isEmpty()) {
             return new Verdict(
@@ -242,12 +249,12 @@ final class VerdictWithoutCells {
             String sentence =
                     last instanceof Step.MoveConnection
                                     && state(last) instanceof StepState.Ended(_, Answer.Failed f)
-                            ? subject + " keeps its version. The server says: " + f.words() + "."
+                            ? notMoved(moved) + ". The server says: " + f.words() + "."
                             : t.sentence();
             return t.word() == UNKNOWN
                     ? new Verdict(UNKNOWN, t.sentence(), joined(List.of(now, rest)))
                     : new Verdict(
-                            done > 0 || pinned ? PARTIAL : t.word(),
+                            done > 0 || pinned() ? PARTIAL : t.word(),
                             t.detail(),
                             sentence,
                             joined(List.of(t.beside(), now, open, rest)));
@@ -269,13 +276,73 @@ final class VerdictWithoutCells {
                     joined(List.of(open.isEmpty() ? "Only the server says so." : open, rest)));
         }
         if (done == 0) {
-            return new Verdict(ACCEPTED, pin, "");
+            return new Verdict(ACCEPTED, pin(moved), "");
         }
         // Only a server that reports what connections run can show the new version.
         boolean shown = plan.connections().stream().allMatch(VerdictWithoutCells::reportsVersion);
         String connected =
                 "The server has connected to " + (done == 1 ? "its database." : "their databases.");
         return new Verdict(shown ? VERIFIED : ACCEPTED, now, joined(List.of(connected, rest)));
+    }
+
+    /// Names what the last request was about.
+    private String lastSubject(ReloadTarget.Connections moved) {
+        return sent().getLast() instanceof Step.MoveConnection c
+                ? c.subject(plan)
+                : "the pin of " + moved.plugin();
+    }
+
+    private String notMoved(ReloadTarget.Connections moved) {
+        return sent().getLast() instanceof Step.MoveConnection
+                ? lastSubject(moved) + " keeps its version"
+                : "Nothing was moved, because " + lastSubject(moved) + " couldn’t be changed";
+    }
+
+    private long movesDone() {
+        return plan.steps().stream()
+                .filter(s ->
+                        s instanceof Step.MoveConnection
+                                && state(s) instanceof StepState.Ended(_, Answer.Done _))
+                .count();
+    }
+
+    private long movesLeft() {
+        return plan.steps().stream()
+                .skip(sent().size())
+                .filter(Step.MoveConnection.class::isInstance)
+                .count();
+    }
+
+    private String nowUsing(ReloadTarget.Connections moved) {
+        long done = movesDone();
+        if (done == 0) {
+            return "";
+        }
+        return "%s now %s %s %s."
+                .formatted(
+                        Plurals.of(done, "connection"),
+                        done == 1 ? "uses" : "use",
+                        moved.plugin(),
+                        moved.label());
+    }
+
+    private boolean pinned() {
+        return plan.steps().getFirst() instanceof Step.PinConnections pin
+                && state(pin) instanceof StepState.Ended(_, Answer.Done _);
+    }
+
+    private String pin(ReloadTarget.Connections moved) {
+        return pinned()
+                ? "%s is pinned to %s, which each of its connections starts when it opens next."
+                        .formatted(moved.plugin(), moved.version())
+                : "";
+    }
+
+    /// Names the connections that weren't moved, and the pin.
+    private String rest(ReloadTarget.Connections moved) {
+        long left = movesLeft();
+        String unchanged = left == 0 ? "" : Plurals.of(left, "connection") + " not changed.";
+        return joined(List.of(unchanged, leftOut(moved), pin(moved)));
     }
 
     private static String leftOut(ReloadTarget.Connections moved) {

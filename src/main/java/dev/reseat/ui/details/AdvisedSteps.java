@@ -14,6 +14,7 @@ import dev.reseat.text.Plurals;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.kit.card.TextLine;
+import dev.reseat.ui.text.CommandsText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
@@ -34,7 +35,8 @@ import java.util.stream.Stream;
 /// @param own the mounts of the item that need attention
 /// @param movesOn true if a version isn't in the catalog, so that the way out may lead to a newer one
 /// @param ofAll true if all mounts of the item need attention
-record AdvisedSteps(NextSteps steps, Set<MountPath> own, boolean movesOn, boolean ofAll) {
+record AdvisedSteps(
+        NextSteps steps, Assessment now, Set<MountPath> own, boolean movesOn, boolean ofAll) {
 
     /// Limits the buttons. The run's page has all steps.
     private static final int BUTTONS = 3;
@@ -55,6 +57,7 @@ record AdvisedSteps(NextSteps steps, Set<MountPath> own, boolean movesOn, boolea
                         && mounts.stream().anyMatch(a -> a.next() instanceof NextStart.NoRow);
         return new AdvisedSteps(
                 advice.map(MountAdvice::steps).orElse(NextSteps.NONE),
+                now,
                 Set.copyOf(paths),
                 movesOn,
                 paths.size() == mounts.size());
@@ -92,7 +95,7 @@ record AdvisedSteps(NextSteps steps, Set<MountPath> own, boolean movesOn, boolea
         Stream<TextLine> lines =
                 Stream.concat(
                         steps.notes().stream().map(TextLine::plain),
-                        byHand.filter(m -> !said.contains(m.text())).map(AdvisedSteps::line));
+                        byHand.filter(m -> !said.contains(m.text())).map(this::line));
         Set<String> ids = new HashSet<>();
         List<Action> buttons = new ArrayList<>();
         for (Offer offer : shown()) {
@@ -114,19 +117,18 @@ record AdvisedSteps(NextSteps steps, Set<MountPath> own, boolean movesOn, boolea
                                                     .follow(offer.step(), steps.recommends(offer)))
                             .shortened(panel.model().names()));
         }
-        return card.with(lines.toArray(TextLine[]::new)).with(buttons.toArray(Action[]::new));
+        Card advised =
+                card.with(lines.toArray(TextLine[]::new)).with(buttons.toArray(Action[]::new));
+        return Card.withCommandsOnce(List.of(), List.of(advised)).getFirst();
     }
 
-    private static TextLine line(ManualStep manual) {
+    private TextLine line(ManualStep manual) {
         if (manual.command().isEmpty()) {
             return TextLine.plain(manual.text());
         }
         return TextLine.plain(
-                manual.text(),
-                Action.copyButton(
-                        "details-copy-check",
-                        Messages.text("reload.check.copy"),
-                        manual.command()));
+                CommandsText.ofStep(manual, steps, now),
+                Action.commands("details-copy-check", manual.command(), CommandsText.builds(now)));
     }
 
     /// Lists the recommended step, and the others that name a troubled mount of the item. An unfinished move has none, and shows all.

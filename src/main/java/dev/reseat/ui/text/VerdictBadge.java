@@ -7,6 +7,7 @@ import dev.reseat.reload.state.Cells;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.UnnamedFailure;
+import dev.reseat.reload.verdict.FailedChange;
 import dev.reseat.reload.verdict.PlainSuccess;
 import dev.reseat.text.Plurals;
 import java.util.Arrays;
@@ -73,6 +74,7 @@ public final class VerdictBadge {
                             case RELOADED -> reloaded(run);
                             case ACCEPTED -> Messages.text("run.accepted");
                         })
+                .or(() -> FailedChange.of(run).map(FailedChange::outcome))
                 .or(() -> run.verdict().map(v -> sentences(v)[0]))
                 .orElse("");
     }

@@ -2,7 +2,6 @@ package dev.reseat.ui.window;
 
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunId;
-import dev.reseat.reload.RunName;
 import dev.reseat.reload.adviser.UnfinishedMove;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.state.ReloadRun;
@@ -17,7 +16,6 @@ import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.reload.model.RunSummary;
 import dev.reseat.ui.state.BackgroundRuns;
 import dev.reseat.ui.state.DetailsTarget;
-import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.ClusterNotices;
 import dev.reseat.ui.text.CommonAddress;
 import dev.reseat.ui.text.Messages;
@@ -30,6 +28,7 @@ import dev.reseat.ui.text.VerdictBadge;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Node;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -293,22 +292,19 @@ final class Banners {
 
     private Card ended(ReloadRun run) {
         ReloadPlan plan = run.plan();
-        ReloadPlan.Origin at = plan.origin();
         Optional<Connection> connection = model.connectionProperty().get();
-        BadgeText end = VerdictBadge.of(run, PlainSuccess.of(run));
-        String begun = RunSummary.second(at.madeAt(), model.services().clock().getZone());
+        Tone tone = VerdictBadge.of(run, PlainSuccess.of(run)).tone();
+        Clock clock = model.services().clock();
+        String begun = RunSummary.minute(plan.origin().madeAt(), clock.instant(), clock.getZone());
+        List<String> end = new UnseenEnd(run, begun).sentences();
         boolean elsewhere = connection.filter(c -> c.reaches(plan)).isEmpty();
         String advice =
-                elsewhere && !plan.rehearses() ? RunSummary.elsewhere(Journal.Where.of(plan)) : "";
+                elsewhere && !plan.rehearses()
+                        ? RunSummary.elsewhere(Journal.Where.of(plan))
+                        : Messages.text("left.final");
         Card card =
-                Card.banner(
-                                LEFT,
-                                end.tone(),
-                                Messages.text("left.ended", at.connection(), end.word()))
-                        .with(
-                                TextLine.plain(end.why()),
-                                TextLine.plain(Messages.text("left.what", RunName.of(plan), begun)),
-                                TextLine.plain(advice));
+                Card.banner(LEFT, tone, end.getFirst())
+                        .with(TextLine.plain(end.getLast()), TextLine.plain(advice));
         Runnable read = () -> background.remove(plan.id());
         Action close = Action.close("run-left-close", read);
         Action show =

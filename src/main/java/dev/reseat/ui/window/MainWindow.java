@@ -70,6 +70,7 @@ public final class MainWindow extends BorderPane {
         model.connectionProperty().subscribe(this::show);
         model.connect().busyProperty().subscribe(this::prepare);
         SshQuestionView.follow(model.services().prompts(), overlays);
+        CopiedCommandsView.follow(overlays);
         new KeyBindings(commands).listen(this);
         addEventFilter(KeyEvent.KEY_PRESSED, this::connectByNumber);
         FileDialogs.answer(this);

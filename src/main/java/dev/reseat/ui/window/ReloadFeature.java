@@ -86,6 +86,10 @@ public final class ReloadFeature {
         this.newVersion =
                 new NewVersionModel(
                         session, window.practice(), services.threads(), window::readAgain);
+        newVersion.whenEnded(() -> {
+            reload.forgetClosedRun();
+            history.refresh();
+        });
         this.copies = window.copies();
         copies.takePlanFrom(reload::planToPractice);
         this.panel = new Lazy<>(() -> panel(window));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.PastRun;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.SampleCluster;
@@ -20,14 +21,18 @@ import dev.reseat.ui.window.fixtures.LedgerSample;
 import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.MountPath;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
@@ -262,9 +267,10 @@ class BannersTest {
             window.model.disconnect();
             end(window, PastRun.partial().run());
             String text = shown(window).getFirst();
-            assertTrue(text.contains("the reload on prod-eu ended: partial."), text);
+            assertTrue(text.contains("“Reload of corp-sso” on prod-eu ("), text);
+            assertTrue(text.contains("ended: partial."), text);
             assertTrue(text.contains("auth/corp-partners/ is down on bao-4"), text);
-            assertTrue(text.contains("corp-sso v0.9.2: 3 mounts"), text);
+
             assertTrue(text.contains("Connect to " + SampleCluster.ADDRESS.value()), text);
 
             window.model.connect().signIn();
@@ -272,6 +278,35 @@ class BannersTest {
             window.press("#run-left-open");
             assertNotNull(window.laidOut().lookup("#reload-verdict"));
             assertEquals(List.of(), shown(window));
+        });
+    }
+
+    @Test
+    void aCutOffRunTakesThreeSentences() {
+        Toolkit.run(() -> {
+            SampleWindow window = SampleWindow.connected();
+            new Scene(window.parts.window(), 1280, 800);
+            String cut = "“Reload of corp-sso” on bao.eu.example.com (14:02) was cut off ";
+            Map<Consumer<FakeRuns>, String> ends =
+                    Map.of(
+                            _ -> {}, "before its first request. Nothing is known to be down.",
+                            runs -> runs.sent(0).done(0).down(0, 3),
+                                    "after 1 of 3 mounts. auth/corp-partners/ is down on bao-3.",
+                            runs ->
+                                            runs.sent(0)
+                                                    .answered(
+                                                            0,
+                                                            new Answer.Failed(
+                                                                    500, "no license", List.of())),
+                                    "after 1 of 3 mounts. Not everything works.",
+                            runs -> runs.verified(0).sent(1),
+                                    "after 2 of 2 requests, and an answer is missing. Nothing is known to be down.");
+            ends.forEach((events, said) -> {
+                RarePages.cutOff(window, events);
+                String text = ((Label) window.laidOut().lookup("#run-left-title")).getText();
+                assertEquals(cut + said + " Nothing will be sent again.", text);
+                window.press("#run-left-close");
+            });
         });
     }
 
@@ -340,7 +375,7 @@ class BannersTest {
             SampleWindow window = limited();
             // The journal can't be written.
             end(window, new Journal.Stored(PastRun.partial().plan(), List.of()).run());
-            assertTrue(shown(window).getFirst().contains("on prod-eu ended: no verdict."));
+            assertTrue(shown(window).getFirst().contains("ended: no verdict."));
             window.press("#run-left-close");
             assertTrue(shown(window).getFirst().startsWith("The catalog can’t be read"));
         });

@@ -66,19 +66,19 @@ class ConnectionPicturesTest {
                 .withDatabases(Example.known(new Databases(connections, List.of(), false)));
     }
 
-    private static SampleWindow move(SampleWindow window, String pin) {
+    static SampleWindow move(SampleWindow window, String pin) {
         window.show(cluster(pin)).choose(List.of());
         window.parts.reload().change(new Connections(ORACLE, "v0.12.0", ALL));
         return window;
     }
 
-    private static FakeRuns send(SampleWindow window) {
+    static FakeRuns send(SampleWindow window) {
         window.parts.reload().review();
         window.parts.reload().send("bao.eu.example.com");
         return window.runs;
     }
 
-    private static void checked(FakeRuns runs, String version, Map<Integer, State> states) {
+    static void checked(FakeRuns runs, String version, Map<Integer, State> states) {
         List<ConnectionResult> results =
                 states.entrySet().stream()
                         .map(s ->
@@ -98,7 +98,7 @@ class ConnectionPicturesTest {
                         n, SampleCluster.READ, LEDGER, "bao-0", results, ""));
     }
 
-    private static void reloaded(SampleWindow window, Map<Integer, State> states) {
+    static void reloaded(SampleWindow window, Map<Integer, State> states) {
         FakeRuns runs = window.show(cluster("")).begin(List.of(LEDGER)).runs.sent(0).done(0);
         IntStream.range(0, 5).forEach(node -> runs.seen(0, node, Example.builtin()));
         checked(runs, "v0.11.0", states);
@@ -204,7 +204,7 @@ class ConnectionPicturesTest {
                         "Go back to v0.11.0 for "));
     }
 
-    private static void cannotStart(SampleWindow window) {
+    static void cannotStart(SampleWindow window) {
         String error =
                 "error creating database object: invalid database version: fork/exec /opt/plugins/oracle-0.12.0: permission denied";
         send(move(window, ""))

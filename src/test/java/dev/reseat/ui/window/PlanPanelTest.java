@@ -133,6 +133,13 @@ class PlanPanelTest {
             window.laidOut();
             assertSeenAtOnce(scene, "#reload-scope-global", "#reload-version");
             assertTrue(scene.lookup("#reload-below").isVisible());
+
+            ScrollPane scroll = (ScrollPane) scene.lookup("#reload-scroll");
+            Bounds page = bounds(scroll);
+            scroll.setVvalue(1);
+            window.laidOut();
+            assertFalse(scene.lookup("#reload-below").isVisible(), "the user has scrolled down");
+            assertEquals(page, bounds(scroll));
         });
     }
 

@@ -1,15 +1,18 @@
 package dev.reseat.ui.kit.card;
 
 import dev.reseat.ui.kit.desktop.TextClipboard;
+import dev.reseat.ui.text.CommandsText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeNames;
+import dev.reseat.vault.plugins.PluginBuild;
+import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A button or link of a [Card].
 ///
 /// @param id of the drawn node
-/// @param about tooltip; may be empty
+/// @param about the tooltip, or the text that it copies; may be empty
 public record Action(String id, String text, Kind kind, String about, Runnable run) {
     /// The rank of an action.
     public enum Kind {
@@ -23,6 +26,8 @@ public record Action(String id, String text, Kind kind, String about, Runnable r
         COPY,
         /// Copies like [#COPY], as a small button after the words of a step.
         COPY_BUTTON,
+        /// Copies shell commands, which the window then shows. See [CommandsCopied].
+        COMMANDS,
         /// The cross at the end of a message.
         CLOSE
     }
@@ -48,6 +53,14 @@ public record Action(String id, String text, Kind kind, String about, Runnable r
         return new Action(id, text, Kind.COPY_BUTTON, value, () -> TextClipboard.copy(value));
     }
 
+    /// Creates the button that copies shell commands, and says what they do.
+    ///
+    /// @param builds those that the button may name
+    public static Action commands(String id, String commands, Collection<PluginBuild> builds) {
+        String text = new CommandsText(commands).button(builds);
+        return new Action(id, text, Kind.COMMANDS, commands, () -> TextClipboard.copy(commands));
+    }
+
     public static Action close(String id, Runnable run) {
         return new Action(id, Messages.text("notice.close"), Kind.CLOSE, "", run);
     }
@@ -59,7 +72,9 @@ public record Action(String id, String text, Kind kind, String about, Runnable r
     /// Returns the action with short names of nodes. The whole ones lead its tooltip.
     public Action shortened(NodeNames names) {
         String tooltip = (names.wholeIn(text) + "\n" + about).strip();
-        return names.shorten(text).equals(text) ? this : named(names.shorten(text)).about(tooltip);
+        return kind == Kind.COMMANDS || names.shorten(text).equals(text)
+                ? this
+                : named(names.shorten(text)).about(tooltip);
     }
 
     public Action about(String tooltip) {
@@ -79,6 +94,6 @@ public record Action(String id, String text, Kind kind, String about, Runnable r
     }
 
     boolean copies() {
-        return kind == Kind.COPY || kind == Kind.COPY_BUTTON;
+        return kind == Kind.COPY || kind == Kind.COPY_BUTTON || kind == Kind.COMMANDS;
     }
 }

@@ -4,6 +4,7 @@ import dev.reseat.ui.kit.Icon;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.text.Messages;
 import java.util.function.Consumer;
+import javafx.event.ActionEvent;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.input.MouseEvent;
@@ -21,27 +22,46 @@ final class ActionControls {
                     case LINK, COPY -> PanelWidgets.link(id, text, () -> {});
                     case CLOSE -> button(PanelWidgets.iconButton(id, Icon.CLOSE.node(13), text));
                     case RECOMMENDED -> button(PanelWidgets.primary(id, text, () -> {}));
-                    case RISKY, PLAIN, COPY_BUTTON ->
+                    case RISKY, PLAIN, COPY_BUTTON, COMMANDS ->
                             button(PanelWidgets.button(id, text, () -> {}));
                 };
         if (action.kind() == Action.Kind.RISKY) {
             control.getStyleClass().add("danger-button");
         }
-        if (action.kind() == Action.Kind.COPY_BUTTON) {
+        if (action.copies() && control instanceof Button) {
             control.getStyleClass().add("small-button");
             control.setGraphic(Icon.COPY.node(13));
         }
-        control.setOnAction(_ -> {
-            run.accept(id);
-            if (action.copies()) {
-                control.setText(Messages.text("card.copied"));
-            }
-        });
+        if (action.kind() == Action.Kind.COMMANDS) {
+            control.setOnAction(_ -> {
+                // not by its id, which the commands of another step share
+                action.run().run();
+                control.fireEvent(new CommandsCopied(text, action.about()));
+            });
+            return control;
+        }
+        control.setOnAction(_ -> run.accept(id));
         if (action.copies()) {
-            control.focusedProperty().subscribe(_ -> control.setText(text));
+            confirmCopy(control, text);
         }
         PanelWidgets.explain(control, action.about());
         return control;
+    }
+
+    /// Says *Copied* until the focus leaves. The control keeps its size, or a link could fit into the line above.
+    private static void confirmCopy(ButtonBase control, String text) {
+        double minWidth = control.getMinWidth();
+        control.addEventHandler(
+                ActionEvent.ACTION,
+                _ -> {
+                    control.setMinWidth(control.getWidth());
+                    control.setText(Messages.text("card.copied"));
+                });
+        control.focusedProperty()
+                .subscribe(_ -> {
+                    control.setMinWidth(minWidth);
+                    control.setText(text);
+                });
     }
 
     private static Button button(Button button) {

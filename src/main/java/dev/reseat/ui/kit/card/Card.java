@@ -2,7 +2,10 @@ package dev.reseat.ui.kit.card;
 
 import dev.reseat.ui.text.NodeNames;
 import dev.reseat.ui.text.Tone;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -84,6 +87,31 @@ public record Card(
     public Card with(Action... more) {
         List<Action> all = Stream.concat(actions.stream(), Stream.of(more)).toList();
         return new Card(id, look, tone, title, lines, facts, all);
+    }
+
+    /// Drops each button whose shell commands an earlier one copies.
+    ///
+    /// @param above the cards that precede these on their page
+    public static List<Card> withCommandsOnce(List<Card> above, List<Card> cards) {
+        Set<String> offered = new HashSet<>();
+        Predicate<Action> isNew = a -> a.kind() != Action.Kind.COMMANDS || offered.add(a.about());
+        return Stream.concat(above.stream(), cards.stream())
+                .map(card -> card.keeping(isNew))
+                .toList()
+                .subList(above.size(), above.size() + cards.size());
+    }
+
+    private Card keeping(Predicate<Action> kept) {
+        List<TextLine> some =
+                lines.stream()
+                        .map(l ->
+                                new TextLine(
+                                        l.mark(),
+                                        l.text(),
+                                        l.beside(),
+                                        l.actions().stream().filter(kept).toList()))
+                        .toList();
+        return new Card(id, look, tone, title, some, facts, actions);
     }
 
     Card shortened(NodeNames names) {

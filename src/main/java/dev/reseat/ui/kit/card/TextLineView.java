@@ -81,7 +81,8 @@ final class TextLineView extends HBox {
             }
             (words && !(control instanceof Button) ? links : below).add(control);
         }
-        if (words && !step && links.isEmpty() && below.size() == 1) {
+        boolean commands = line.actions().stream().anyMatch(a -> a.kind() == Action.Kind.COMMANDS);
+        if (words && !step && !commands && links.isEmpty() && below.size() == 1) {
             return List.of(new PairPane(text, below.getFirst()));
         }
         List<Node> content = new ArrayList<>(below);

@@ -9,6 +9,7 @@ import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.kit.Segmented;
 import dev.reseat.ui.kit.Visibility;
 import dev.reseat.ui.kit.card.CardStack;
+import dev.reseat.ui.reload.plan.PlanSummary;
 import dev.reseat.ui.reload.plan.RequestView;
 import dev.reseat.ui.reload.run.AuditTrail;
 import dev.reseat.ui.state.RunView;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 final class ResultsPane extends VBox {
     private static final int IDS = 200;
 
-    private final Label title = PanelWidgets.label(Messages.text("reload.evidence"), "page-title");
+    private final Label title = PanelWidgets.words(Messages.text("reload.evidence"), "page-title");
     private final Badge verdict = new Badge();
     private final Label counts = PanelWidgets.label("", "page-counts");
     private final VBox body = PanelWidgets.column("reload-evidence-body");
@@ -60,7 +61,8 @@ final class ResultsPane extends VBox {
         verdict.setId("reload-evidence-verdict");
         counts.setId("reload-evidence-counts");
         counts.setMinWidth(0);
-        title.setMinWidth(USE_PREF_SIZE);
+        title.setId("reload-evidence-title");
+        title.setMinWidth(0);
         recent = PanelWidgets.button("reload-evidence-recent", Messages.text("past.recent"), list);
         recent.setMinWidth(USE_PREF_SIZE);
         events = new EventList(zone, "reload-events");
@@ -79,17 +81,21 @@ final class ResultsPane extends VBox {
         getChildren().setAll(heading, body);
     }
 
-    /// @param when when a past run began; empty for the current one
-    /// @param inPanel true if the side panel names the verdict
-    void show(RunView run, String when, NodeNames names, boolean inPanel) {
-        boolean past = !when.isEmpty();
+    /// @param when the time at which the run began
+    /// @param past true if it was opened from the history
+    /// @param inPanel true if the side panel names the run and its verdict
+    void show(RunView run, String when, boolean past, NodeNames names, boolean inPanel) {
         ReloadRun of = run.run();
         boolean cells = !of.plan().mounts().isEmpty();
+        PanelWidgets.shorten(
+                title,
+                inPanel ? Messages.text("reload.evidence") : PlanSummary.run(of.plan()),
+                names);
         BadgeText badge = run.badge();
         verdict.show(badge.word(), run.worse() ? Tone.NEUTRAL : badge.tone());
         Visibility.show(verdict, (past || run.over()) && !inPanel);
         counts.setText(
-                Stream.of(when, cells ? counts(of) : "")
+                Stream.of(past || !inPanel ? when : "", cells ? counts(of) : "")
                         .filter(words -> !words.isEmpty())
                         .collect(Collectors.joining(" · ")));
         ResultsTable now = table;
@@ -130,6 +136,7 @@ final class ResultsPane extends VBox {
     void clear() {
         table = null;
         events.clear();
+        PanelWidgets.shorten(title, Messages.text("reload.evidence"), NodeNames.WHOLE);
         counts.setText("");
         Visibility.show(verdict, false);
         body.getChildren().clear();

@@ -53,10 +53,9 @@ public final class ResultsView extends VBox implements Page {
             case ShownRun.AtNow _ ->
                     model.shownProperty()
                             .get()
-                            .ifPresentOrElse(run -> show(run, ""), this::showRecent);
+                            .ifPresentOrElse(run -> show(run, false), this::showRecent);
             case ShownRun.AtList _ -> showRecent();
-            case ShownRun.AtPast(var run) ->
-                    show(run.view(), history.words().when(RunSummary.begun(run.view())));
+            case ShownRun.AtPast(var run) -> show(run.view(), true);
             case ShownRun.Message(String heading, String why) -> {
                 results.showMessage(heading, why);
                 show(results);
@@ -64,14 +63,15 @@ public final class ResultsView extends VBox implements Page {
         }
     }
 
-    private void show(RunView run, String when) {
+    private void show(RunView run, boolean past) {
         // after Done, the panel has gone on to the next plan
         boolean inPanel =
                 panelInSight.getValue()
-                        && (when.isEmpty()
-                                ? model.stateProperty().get().run().isPresent()
-                                : !model.stateProperty().get().underWay());
-        results.show(run, when, names.getValue(), inPanel);
+                        && (past
+                                ? !model.stateProperty().get().underWay()
+                                : model.stateProperty().get().run().isPresent());
+        String when = history.words().when(RunSummary.begun(run));
+        results.show(run, when, past, names.getValue(), inPanel);
         show(results);
     }
 

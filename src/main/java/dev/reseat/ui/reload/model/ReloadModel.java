@@ -351,6 +351,13 @@ public final class ReloadModel {
         state.set(now.over() ? new ReloadState.Ended(now) : new ReloadState.Running(now));
     }
 
+    /// Takes the last reload off the Results screen after a newer run elsewhere, unless the panel still shows it.
+    public void forgetClosedRun() {
+        if (state.get().run().isEmpty()) {
+            shown.set(Optional.empty());
+        }
+    }
+
     public void stopAfterThisStep() {
         feed.ifPresent(f -> f.tell(StartResult.Begun::stopAfterThisStep));
     }

@@ -3,10 +3,13 @@ package dev.reseat.ui.reload.model;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.ui.state.RunView;
+import dev.reseat.ui.text.CommandsText;
 import dev.reseat.ui.text.NodeNames;
+import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A run, with everything else that its page depends on.
 ///
@@ -31,6 +34,19 @@ public record RunSituation(
 
     public NodeNames names() {
         return NodeNames.of(cluster);
+    }
+
+    /// Lists the builds that shell commands on the page may be about.
+    public List<PluginBuild> builds() {
+        return Stream.concat(
+                        run().plan().mounts().stream().flatMap(m -> m.expected().stream()),
+                        cluster
+                                .filter(_ -> here)
+                                .map(CommandsText::builds)
+                                .orElse(List.of())
+                                .stream())
+                .distinct()
+                .toList();
     }
 
     /// Returns true if this window carries the run out. The journal doesn't tell whether another Reseat does.

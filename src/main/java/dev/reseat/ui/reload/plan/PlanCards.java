@@ -12,6 +12,7 @@ import dev.reseat.ui.text.ErrorText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.FailedReloads;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -164,14 +165,17 @@ public final class PlanCards {
                         .toList();
         return risks.isEmpty() || plan.steps().isEmpty()
                 ? Optional.empty()
-                : Optional.of(Card.framed(id, Tone.ATTENTION, "").with(warnings(id, risks)));
+                : Optional.of(
+                        Card.framed(id, Tone.ATTENTION, "").with(warnings(id, risks, List.of())));
     }
 
-    /// Offers the commands of all checks with one link, after the last check that has any.
-    static TextLine[] warnings(String id, List<Check> checks) {
+    /// Offers the commands of all checks with one button, after the last check that has any.
+    ///
+    /// @param builds those that the button may name
+    static TextLine[] warnings(String id, List<Check> checks, List<PluginBuild> builds) {
         List<Check> helped = checks.stream().filter(c -> !c.command().isEmpty()).toList();
         String commands = CopyScript.joined(helped.stream().map(Check::command).toList());
-        Action copy = Action.copy(id + "-copy", commands).named(Messages.text("reload.check.copy"));
+        Action copy = Action.commands(id + "-copy", commands, builds);
         return checks.stream()
                 .map(c ->
                         helped.isEmpty() || !c.equals(helped.getLast())
@@ -291,10 +295,10 @@ public final class PlanCards {
     }
 
     /// Returns what nodes still need, however well the reload goes.
-    public static Card lasting(String id, List<Check> checks) {
+    public static Card lasting(String id, List<Check> checks, List<PluginBuild> builds) {
         List<Check> calm = checks.stream().filter(Check::onlyRemindsOfRestart).toList();
         return Card.section(id, "")
-                .with(warnings(id, checks.stream().filter(c -> !calm.contains(c)).toList()))
+                .with(warnings(id, checks.stream().filter(c -> !calm.contains(c)).toList(), builds))
                 .with(lines(calm, c -> TextLine.muted(c.text())));
     }
 

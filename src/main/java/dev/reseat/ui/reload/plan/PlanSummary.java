@@ -106,6 +106,15 @@ public final class PlanSummary {
         }
         String what =
                 plugins.size() == 1 ? plugins.getFirst() : Plurals.of(plugins.size(), "plugin");
+        List<Step.SetVersion> pins = pinSteps(plan);
+        if (plugins.size() == 1 && pins.size() == 1) {
+            return aboutPin(
+                    plan,
+                    pins.getFirst(),
+                    "run.title.pin",
+                    "run.title.pin.move",
+                    "run.title.unpin");
+        }
         String version = plan.choice().version();
         return version == null
                 ? Messages.text("run.title", what)
@@ -207,7 +216,29 @@ public final class PlanSummary {
 
     /// Returns true if the plan changes a pin, which reaches beyond its mounts.
     static boolean pins(ReloadPlan plan) {
-        return steps(plan, Step.SetVersion.class).stream().anyMatch(Step.SetVersion::pin);
+        return !pinSteps(plan).isEmpty();
+    }
+
+    public static List<Step.SetVersion> pinSteps(ReloadPlan plan) {
+        return steps(plan, Step.SetVersion.class).stream().filter(Step.SetVersion::pin).toList();
+    }
+
+    /// Says that a step has set, moved or removed a pin.
+    public static String pinChanged(ReloadPlan plan, Step.SetVersion step) {
+        return aboutPin(plan, step, "run.pin.set", "run.pin.moved", "run.pin.removed");
+    }
+
+    /// Formats one of three messages with the plugin, its new pin and its former one.
+    private static String aboutPin(
+            ReloadPlan plan, Step.SetVersion step, String set, String moved, String removed) {
+        PlannedMount mount = plan.mounts().get(step.mount());
+        String key = moved;
+        if (step.version().isEmpty()) {
+            key = removed;
+        } else if (mount.pinned().isEmpty() || mount.pinned().equals(step.version())) {
+            key = set;
+        }
+        return Messages.text(key, mount.plugin(), step.version(), mount.pinned());
     }
 
     private static <T extends Step> List<T> steps(ReloadPlan plan, Class<T> kind) {

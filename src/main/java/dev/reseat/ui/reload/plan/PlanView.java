@@ -94,12 +94,24 @@ public final class PlanView extends VBox {
         below.textProperty()
                 .bind(
                         Bindings.createStringBinding(
-                                this::hidden,
+                                () -> hidden(0),
                                 notices.boundsInParentProperty(),
                                 risks.boundsInParentProperty(),
                                 scroll.heightProperty(),
                                 stopped,
                                 riskCount));
+        // keeps its room, because a lower footer would move the page under the pointer
+        below.managedProperty().bind(below.textProperty().isNotEmpty());
+        below.visibleProperty()
+                .bind(
+                        Bindings.createBooleanBinding(
+                                () -> !hidden(scrolled()).isEmpty(),
+                                below.textProperty(),
+                                notices.boundsInParentProperty(),
+                                risks.boundsInParentProperty(),
+                                body.heightProperty(),
+                                scroll.heightProperty(),
+                                scroll.vvalueProperty()));
         mounts.maxHeightProperty().bind(heightProperty().multiply(MOUNTS_MOST));
         scroll.setId("reload-scroll");
         // takes what the footer leaves
@@ -112,14 +124,21 @@ public final class PlanView extends VBox {
     }
 
     /// Tells of a stop or of risks that the user must scroll to read. It tops the footer, where it moves no control.
-    private String hidden() {
-        if (stopped.get() && notices.getLayoutY() + 4 * MARGIN > scroll.getHeight()) {
+    ///
+    /// @param scrolled the height of what has left the page at its top
+    private String hidden(double scrolled) {
+        double edge = scrolled + scroll.getHeight();
+        if (stopped.get() && notices.getLayoutY() + 4 * MARGIN > edge) {
             return Messages.text("reload.hiddenStop");
         }
         CardStack last = risks.isVisible() ? risks : notices;
-        boolean cut =
-                riskCount.get() > 0 && last.getBoundsInParent().getMaxY() > scroll.getHeight();
+        boolean cut = riskCount.get() > 0 && last.getBoundsInParent().getMaxY() > edge;
         return cut ? Messages.text("reload.risks", riskCount.get()) : "";
+    }
+
+    private double scrolled() {
+        double beyond = scroll.getContent().getLayoutBounds().getHeight() - scroll.getHeight();
+        return scroll.getVvalue() * Math.max(0, beyond);
     }
 
     /// Shows a plan.

@@ -14,17 +14,20 @@ import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.NextSteps.Offer;
 import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.FailedChange;
 import dev.reseat.text.Plurals;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.reload.model.RunSituation;
 import dev.reseat.ui.reload.model.RunSummary;
+import dev.reseat.ui.text.CommandsText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.PluginBuild;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -45,19 +48,23 @@ final class NextStepCards {
     private final ReloadPlan plan;
     private final NextSteps next;
 
+    /// The remedy in the verdict of a failed change. The adviser has no step for it. May be empty.
+    private final String cure;
+
     NextStepCards(RunSituation now, RunActions actions) {
         this.now = now;
         this.actions = actions;
         this.run = now.run();
         this.plan = run.plan();
         this.next = now.next();
+        this.cure = FailedChange.of(run).map(FailedChange::cure).orElse("");
     }
 
     /// Returns the recommended action, and the best other one.
     List<Card> cards() {
         Card card =
                 Card.section("reload-next", "")
-                        .with(TextLine.plain(String.join(" ", next.notes())));
+                        .with(cureWithoutRetry(), TextLine.plain(String.join(" ", next.notes())));
         Optional<Offer> blue = next.blue();
         if (next.best() instanceof Recommendation.Check
                 || (next.recommended().isPresent() && blue.isEmpty())) {
@@ -65,7 +72,7 @@ final class NextStepCards {
                     Messages.text(now.checking() ? "reload.checkAgain.busy" : "reload.checkAgain");
             Action check = Action.recommended("reload-check-again", text, actions.checkAgain());
             card = card.with(TextLine.muted(now.known() ? "" : Messages.text("past.note")));
-            card = card.with(lines(next.first(), check));
+            card = card.with(lines(manualLines(next.first()), check));
         }
         if (next.best() instanceof Recommendation.Later(RunId later)) {
             card =
@@ -77,9 +84,15 @@ final class NextStepCards {
                                             Messages.text("run.later"),
                                             () -> actions.open().accept(later))));
         }
-        card = blue.isEmpty() ? card : card.with(lines(next.first(), button(blue.get())));
+        card =
+                blue.isEmpty()
+                        ? card
+                        : card.with(lines(before(blue.get(), next.first()), button(blue.get())));
         List<Card> cards = new ArrayList<>(List.of(card));
-        for (Offer offer : next.offers()) {
+        for (Offer offer :
+                next.offers().stream()
+                        .sorted(Comparator.comparing(o -> !followsCure(o)))
+                        .toList()) {
             if (!isBlue(offer) && !folded().contains(offer)) {
                 cards.add(other("run-other-" + cards.size(), "", offer));
             }
@@ -93,9 +106,25 @@ final class NextStepCards {
         return cards;
     }
 
+    private boolean followsCure(Offer offer) {
+        return !cure.isEmpty() && offer.kind() == Kind.RETRY;
+    }
+
+    /// Shows the cure if no button follows it. It is no step while a check or a later run comes first.
+    private TextLine cureWithoutRetry() {
+        if (next.offers().stream().anyMatch(this::followsCure)) {
+            return TextLine.plain("");
+        }
+        return next.best() instanceof Recommendation.Nothing && next.offers().isEmpty()
+                ? TextLine.step(cure)
+                : TextLine.plain(cure);
+    }
+
     /// Mounts that ran different versions go back separately. A single one of their buttons would seem to cover all.
     List<Offer> folded() {
-        return next.rest().stream().filter(offer -> offer.kind() != Kind.GO_BACK).toList();
+        return next.rest().stream()
+                .filter(offer -> offer.kind() != Kind.GO_BACK && !followsCure(offer))
+                .toList();
     }
 
     /// Returns the other ways on, for *Details*.
@@ -115,30 +144,43 @@ final class NextStepCards {
         List<ManualStep> said = next.first();
         boolean done = next.best() instanceof Recommendation.Nothing;
         boolean plain = said.containsAll(offer.before()) || (done && offer.kind() == Kind.GO_BACK);
-        boolean instead = !plain && !done && title.isEmpty();
+        List<TextLine> steps = before(offer, plain ? List.of() : offer.before());
+        boolean instead = !steps.isEmpty() && !done && title.isEmpty();
         return Card.section(id, title)
                 .with(TextLine.muted(instead ? Messages.text("run.instead") : ""))
-                .with(lines(plain ? List.of() : offer.before(), button(offer)));
+                .with(lines(steps, button(offer)));
     }
 
     /// Numbers the manual steps and the button, because their order matters.
-    private TextLine[] lines(List<ManualStep> manualSteps, Action then) {
+    private static TextLine[] lines(List<TextLine> manualSteps, Action then) {
         TextLine button =
                 manualSteps.isEmpty() ? TextLine.plain("", then) : TextLine.step("", then);
-        return Stream.concat(manualSteps.stream().map(this::line), Stream.of(button))
-                .toArray(TextLine[]::new);
+        return Stream.concat(manualSteps.stream(), Stream.of(button)).toArray(TextLine[]::new);
+    }
+
+    /// Returns the numbered lines before the button of a step.
+    private List<TextLine> before(Offer offer, List<ManualStep> manualSteps) {
+        Stream<TextLine> first =
+                followsCure(offer) ? Stream.of(TextLine.step(cure)) : Stream.empty();
+        return Stream.concat(first, manualLines(manualSteps).stream()).toList();
+    }
+
+    private List<TextLine> manualLines(List<ManualStep> manualSteps) {
+        return manualSteps.stream().map(this::line).toList();
     }
 
     /// Shows what the user does outside Reseat, with what there is to copy.
-    TextLine line(ManualStep manual) {
+    private TextLine line(ManualStep manual) {
         Optional<Action> action =
                 manual.lacking().isEmpty()
                         ? Optional.empty()
                         : actions.copying().apply(manual.lacking());
-        String text = manual.text();
+        String text =
+                now.cluster()
+                        .map(read -> CommandsText.ofStep(manual, next, read))
+                        .orElse(manual.text());
         if (!manual.command().isEmpty()) {
-            String label = Messages.text("reload.check.copy");
-            action = Optional.of(Action.copyButton("run-copy-check", label, manual.command()));
+            action = Optional.of(Action.commands("run-copy-check", manual.command(), now.builds()));
         } else if (action.isEmpty()) {
             action = manual.program().map(NextStepCards::copyChecksum);
             if (action.isPresent() && !manual.lacking().isEmpty()) {

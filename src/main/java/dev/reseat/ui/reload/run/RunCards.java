@@ -1,9 +1,9 @@
 package dev.reseat.ui.reload.run;
 
+import dev.reseat.reload.Check;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Remark;
 import dev.reseat.reload.ScopeText;
 import dev.reseat.reload.Verdict;
@@ -17,12 +17,14 @@ import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.StepReports;
 import dev.reseat.reload.state.UnnamedFailure;
+import dev.reseat.reload.verdict.FailedChange;
 import dev.reseat.text.Plurals;
 import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.reload.model.RunSituation;
 import dev.reseat.ui.reload.model.RunSummary;
 import dev.reseat.ui.reload.plan.PlanCards;
+import dev.reseat.ui.reload.plan.PlanSummary;
 import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeFact;
@@ -30,6 +32,7 @@ import dev.reseat.ui.text.RunCount;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.ui.text.VerdictBadge;
 import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.answer.Answer;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -54,6 +57,7 @@ final class RunCards {
     private final String leftovers;
     private final NextStepCards next;
     private final ConnectionResults connections;
+    private final Optional<FailedChange> failure;
     private final RunQuotes quotes;
     private final String limit;
     private final String title;
@@ -70,11 +74,12 @@ final class RunCards {
         this.damage = now.view().damage();
         this.trouble = new RunFailures(run, damage);
         this.next = new NextStepCards(now, actions);
+        this.failure = FailedChange.of(run);
         this.connections =
                 now.view().over()
                         ? ConnectionResults.of(run)
                         : new ConnectionResults(List.of(), List.of());
-        this.quotes = new RunQuotes(now.view(), trouble, connections);
+        this.quotes = new RunQuotes(now.view(), trouble, connections, failure);
         this.leftovers = now.view().over() && now.known() ? leftovers(now) : "";
         this.limit = UnseenRestart.sentence(run);
         String answer = answer();
@@ -157,11 +162,26 @@ final class RunCards {
                                         inferred,
                                         Stream.concat(Stream.of(whole), notes.stream()).toList()))
                         .with(notes.stream().map(TextLine::plain).toArray(TextLine[]::new))
+                        .with(TextLine.plain(pin()))
                         .with(TextLine.muted(evidence()), elsewhere()));
         cards.addAll(settled() ? List.of() : next.cards());
+        cards.add(
+                Card.section("run-change-rest", "")
+                        .with(TextLine.muted(failure.map(FailedChange::rest).orElse(""))));
         cards.addAll(List.of(warnings(), lasting(), connections(), notReloaded(), unchecked()));
         cards.removeIf(Card::empty);
-        return cards;
+        return Card.withCommandsOnce(List.of(), cards);
+    }
+
+    /// Says what the run has done to a pin, which outlasts it. If nothing was reloaded, the verdict says that.
+    private String pin() {
+        if (!now.view().over() || run.mountsNotTouched() == plan.mounts().size()) {
+            return "";
+        }
+        return PlanSummary.pinSteps(plan).stream()
+                .filter(step -> run.answer(step.number()).orElse(null) instanceof Answer.Done)
+                .map(step -> PlanSummary.pinChanged(plan, step))
+                .collect(Collectors.joining(" "));
     }
 
     /// Says what a green end without proof rests on, and its limit.
@@ -187,7 +207,7 @@ final class RunCards {
             cards.add(RunRecord.of(plan));
         }
         cards.removeIf(Card::empty);
-        return cards;
+        return Card.withCommandsOnce(cards(), cards);
     }
 
     private boolean settled() {
@@ -238,7 +258,8 @@ final class RunCards {
                         TextLine.muted(RunSummary.second(RunSummary.begun(now.view()), zone))));
         cards.add(AuditTrail.of(now.view(), most, zone));
         cards.removeIf(Card::empty);
-        return cards;
+        return Card.withCommandsOnce(
+                Stream.concat(cards().stream(), offers().stream()).toList(), cards);
     }
 
     private Card reports(int node, int most) {
@@ -261,6 +282,9 @@ final class RunCards {
         if (!damage.none()) {
             return now.known() ? damage.sentence(home) : damage.formerly(home);
         }
+        if (!now.known() && headlineNamesConnections()) {
+            return connections.formerly();
+        }
         if (now.view().over()) {
             return checkAddsNothing()
                     ? VerdictBadge.atEnd(run, now.view().plain())
@@ -278,6 +302,15 @@ final class RunCards {
                 .orElseGet(() -> RunSummary.place(run));
     }
 
+    /// Returns true if the headline says no more than that database connections are down.
+    private boolean headlineNamesConnections() {
+        int down = connections.down().size();
+        return down > 0
+                && run.checkedAgain()
+                        .map(check -> check.impaired().size() == down)
+                        .orElseGet(() -> now.view().headline().equals(connections.downSentence()));
+    }
+
     /// Replaces an answer that would push the nodes down.
     private String briefly() {
         if (!damage.none()) {
@@ -287,7 +320,8 @@ final class RunCards {
                     Plurals.of(damage.nodes().size(), "node"));
         }
         if (run.checkedAgain().isPresent() || !connections.down().isEmpty()) {
-            return Messages.text("run.brief.impaired");
+            return Messages.text(
+                    now.known() ? "run.brief.impaired" : "run.brief.impaired.formerly");
         }
         if (run.verdict().isEmpty()) {
             return Messages.text(
@@ -335,15 +369,21 @@ final class RunCards {
 
     private String atEnd(Verdict verdict) {
         Damage then = Damage.atEnd(run);
-        String said =
-                then.none()
-                        ? VerdictBadge.atEnd(run, now.view().plain()) + ". " + remarks(verdict)
-                        : then.formerly(home) + ".";
+        ConnectionResults closed = ConnectionResults.atEnd(run);
+        String first = VerdictBadge.atEnd(run, now.view().plain());
+        if (first.equals(closed.downSentence())) {
+            first = closed.formerly();
+        }
+        String said = then.none() ? first + ". " + remarks(verdict) : then.formerly(home) + ".";
         return Messages.text("run.then", said.strip());
     }
 
     /// Returns the rest of the verdict, without the remarks that have their own cards.
     private String remarks(Verdict verdict) {
+        if (failure.isPresent()) {
+            // each of its parts has a place of its own
+            return "";
+        }
         // the title has the first sentence, unless it says what else is down
         boolean titleShowsDamage = plan.mounts().isEmpty() && !damage.none();
         // earlier releases stored advice here, which is outdated now
@@ -358,10 +398,7 @@ final class RunCards {
             rest = (VerdictBadge.sentences(verdict)[0] + ". " + rest).strip();
         }
         String beside = verdict.besideWithout(this::hasOwnCard);
-        // a connection's sentence can end with the server's words, and the cure must not read like
-        // a part of them
-        String gap = plan.choice().target() instanceof ReloadTarget.Connections ? "\n\n" : " ";
-        return ((titleShowsDamage ? withoutDamage(verdict) : rest) + gap + beside).strip();
+        return ((titleShowsDamage ? withoutDamage(verdict) : rest) + " " + beside).strip();
     }
 
     private boolean hasOwnCard(Remark remark) {
@@ -432,7 +469,9 @@ final class RunCards {
                 now.view().over()
                         && (run.mountsNotTouched() < plan.mounts().size()
                                 || !connections.all().isEmpty());
-        return PlanCards.lasting("run-lasting", sent ? run.lasting() : List.of());
+        List<Check> checks = sent ? run.lasting() : List.of();
+        return PlanCards.lasting(
+                "run-lasting", checks, checks.isEmpty() ? List.of() : now.builds());
     }
 
     private TextLine elsewhere() {

@@ -6,6 +6,7 @@ import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.FirstError;
 import dev.reseat.reload.state.NodeLogs;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.FailedChange;
 import dev.reseat.reload.verdict.SharedCause;
 import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.kit.card.TextLine;
@@ -27,11 +28,19 @@ final class RunQuotes {
     private final List<String> messages;
     private final Optional<String> cause;
 
-    RunQuotes(RunView view, RunFailures trouble, ConnectionResults results) {
+    RunQuotes(
+            RunView view,
+            RunFailures trouble,
+            ConnectionResults results,
+            Optional<FailedChange> failure) {
         this.run = view.run();
         this.hangs = trouble.hangs();
         List<String> others =
-                Stream.concat(results.down().stream().map(d -> d.result().words()), rehearsed(view))
+                Stream.of(
+                                results.down().stream().map(d -> d.result().words()),
+                                failure.map(FailedChange::error).stream(),
+                                rehearsed(view))
+                        .flatMap(words -> words)
                         .filter(w -> !w.isBlank() && !PluginErrorGuide.inferred(w))
                         .toList();
         messages = Stream.concat(trouble.messages().stream(), others.stream()).distinct().toList();

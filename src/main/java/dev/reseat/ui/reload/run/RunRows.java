@@ -1,11 +1,15 @@
 package dev.reseat.ui.reload.run;
 
 import dev.reseat.reload.ConnectionResult;
+import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.Step;
+import dev.reseat.reload.Verdict;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.StepState;
 import dev.reseat.ui.reload.model.RunSituation;
 import dev.reseat.ui.reload.model.RunSummary;
 import dev.reseat.ui.reload.plan.MountList.Item;
@@ -13,13 +17,16 @@ import dev.reseat.ui.text.CellBadge;
 import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
+import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.PluginBuild;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -117,7 +124,7 @@ final class RunRows {
     /// Lists all connections of a move. After a reload of engines, lists those that are down.
     private static List<Item> connections(RunSituation now) {
         boolean move = now.run().plan().changesSettings();
-        Map<Object, Item> rows = new LinkedHashMap<>();
+        SequencedMap<Object, Item> rows = new LinkedHashMap<>();
         if (move || now.view().over()) {
             for (ConnectionResults.AtNode at : ConnectionResults.of(now.run()).all()) {
                 if (move || at.result().down()) {
@@ -126,19 +133,69 @@ final class RunRows {
             }
         }
         if (move) {
-            String none = Messages.text("run.notChecked");
-            now.run()
-                    .plan()
-                    .connections()
-                    .forEach(c ->
-                            rows.putIfAbsent(
-                                    c.config(),
-                                    new Item(c.config().toString(), none, Tone.NEUTRAL)));
+            ReloadPlan plan = now.run().plan();
+            Map<Integer, StepState> requests = new HashMap<>();
+            for (Step step : plan.steps()) {
+                if (step instanceof Step.MoveConnection s) {
+                    requests.put(s.connection(), now.run().steps().get(s.number()));
+                }
+            }
+            for (int c = 0; c < plan.connections().size(); c++) {
+                PlannedConnection planned = plan.connections().get(c);
+                StepState request = requests.getOrDefault(c, new StepState.Pending());
+                Item row = withoutResult(planned, request, now);
+                if (request instanceof StepState.Ended(_, Answer.Failed _)
+                        && !rows.containsKey(planned.config())) {
+                    rows.putFirst(planned.config(), row);
+                }
+                rows.putIfAbsent(planned.config(), row);
+            }
         }
         return List.copyOf(rows.values());
     }
 
+    /// Says what has become of the request for a connection that wasn't read afterwards.
+    private static Item withoutResult(
+            PlannedConnection connection, StepState request, RunSituation now) {
+        String name = connection.config().toString();
+        if (request instanceof StepState.Pending || request.neverLeft()) {
+            boolean waits = now.running() && now.run().stopped().isEmpty();
+            return new Item(
+                    name,
+                    waits ? CellStatus.WAITING.word() : Messages.text("run.connection.unchanged"),
+                    Tone.NEUTRAL);
+        }
+        return switch (request) {
+            case StepState.Ended(_, Answer.Failed _) -> {
+                // beside a pin, it doesn't open with its former version again
+                String keeps =
+                        connection.pinned().isEmpty()
+                                ? Messages.text(
+                                                "run.connection.keeps",
+                                                new PluginBuild(connection.before(), "").label())
+                                        + " · "
+                                : "";
+                yield new Item(name, keeps, CellStatus.FAILED.word(), CellStatus.FAILED.tone());
+            }
+            case StepState.Ended(_, Answer.Refused r) ->
+                    new Item(
+                            name,
+                            Verdict.Word.REFUSED.shown(
+                                    r.held() ? Verdict.Detail.HELD : Verdict.Detail.NONE),
+                            Tone.DANGER);
+            case StepState.Ended(_, Answer.Done _) when !now.running() ->
+                    new Item(name, Messages.text("run.connection.unchecked"), Tone.UNKNOWN);
+            case StepState.Out _, StepState.Ended(_, Answer.Done _) when now.running() ->
+                    new Item(name, Messages.text("run.connection.moving"), Tone.ACCENT);
+            default -> new Item(name, CellStatus.UNKNOWN.word(), CellStatus.UNKNOWN.tone());
+        };
+    }
+
     private static Item connection(ConnectionResult result, RunSituation now) {
+        if (result.down() && !now.known()) {
+            return new Item(
+                    result.connection().toString(), Messages.text("run.wasDown"), Tone.NEUTRAL);
+        }
         boolean colored = now.known() && !(now.view().worse() && !result.down());
         Tone tone = result.down() ? Tone.DANGER : result.open() ? Tone.UNKNOWN : Tone.SUCCESS;
         return new Item(

@@ -39,6 +39,7 @@ public final class NewVersionModel {
     private final ReleaseModel release;
 
     private final Runnable readAgain;
+    private Runnable ended = () -> {};
     private final ReadOnlyObjectWrapper<Optional<Subject>> subject =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<Step> step =
@@ -90,6 +91,11 @@ public final class NewVersionModel {
                 close();
             }
         });
+    }
+
+    /// Sets the action that follows the verdict of each registration.
+    public void whenEnded(Runnable action) {
+        ended = action;
     }
 
     public void open(PluginType type, String name, Consumer<String> registered) {
@@ -270,6 +276,7 @@ public final class NewVersionModel {
     }
 
     private void follow(ReloadRun run, VersionForm form, Optional<Subject> asked) {
+        run.verdict().ifPresent(_ -> ended.run());
         if (run.verdict().isEmpty() || !subject.get().equals(asked)) {
             return;
         }

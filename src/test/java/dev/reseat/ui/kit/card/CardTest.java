@@ -13,14 +13,17 @@ import dev.reseat.ui.kit.PairPane;
 import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.ui.window.fixtures.Headless;
+import dev.reseat.ui.window.fixtures.Pictures;
 import dev.reseat.ui.window.fixtures.Toolkit;
 import java.util.ArrayList;
 import java.util.List;
+import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
+import javafx.scene.input.Clipboard;
 import javafx.scene.layout.VBox;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
@@ -162,6 +165,47 @@ class CardTest {
             stage.getScene().lookup("#heal").requestFocus();
             assertEquals("Copy", copy.getText());
             stage.close();
+        });
+    }
+
+    @Test
+    @Tag("layout")
+    void aLinkStaysInItsPlaceWhenItSaysCopied() {
+        Toolkit.run(() -> {
+            Action copy = Action.copy("path", "/opt").named("Copy the whole path of the file");
+            Scene scene =
+                    shown(
+                            Card.section("card", "")
+                                    .with(
+                                            TextLine.plain(
+                                                    "Check the file on each of the nodes.", copy)));
+            Pictures.pulse(scene);
+            Hyperlink link = (Hyperlink) scene.lookup("#path");
+            Bounds before = link.getBoundsInParent();
+            link.fire();
+            Pictures.pulse(scene);
+            assertEquals("Copied", link.getText());
+            assertEquals(before, link.getBoundsInParent());
+        });
+    }
+
+    @Test
+    void eachOfTwoStepsCopiesItsOwnCommands() {
+        Toolkit.run(() -> {
+            Card card =
+                    Card.section("card", "")
+                            .with(
+                                    TextLine.step(
+                                            "First.", Action.commands("copy", "echo 1", List.of())),
+                                    TextLine.step(
+                                            "Second.",
+                                            Action.commands("copy", "echo 2", List.of())));
+            List<String> copied = new ArrayList<>();
+            for (Node button : shown(card).getRoot().lookupAll("#copy")) {
+                ((Button) button).fire();
+                copied.add(Clipboard.getSystemClipboard().getString());
+            }
+            assertEquals(List.of("echo 1", "echo 2"), copied.stream().sorted().toList());
         });
     }
 

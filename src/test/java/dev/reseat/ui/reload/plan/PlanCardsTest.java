@@ -305,7 +305,9 @@ class PlanCardsTest {
                         new Check(Check.Level.NOTE, Check.Code.AWAITS_RESTART, "later"));
         assertEquals(
                 List.of(TextLine.Mark.WARNING, TextLine.Mark.MUTED),
-                PlanCards.lasting("id", checks).lines().stream().map(TextLine::mark).toList());
+                PlanCards.lasting("id", checks, List.of()).lines().stream()
+                        .map(TextLine::mark)
+                        .toList());
     }
 
     @ParameterizedTest
@@ -334,7 +336,7 @@ class PlanCardsTest {
                         .map(c ->
                                 new Check(Check.Level.NOTE, Check.Code.NEEDS_FILE, List.of(), c, c))
                         .toArray(Check[]::new);
-        return PlanCards.warnings("risks", List.of(checks))[checks.length - 1]
+        return PlanCards.warnings("risks", List.of(checks), List.of())[checks.length - 1]
                 .actions()
                 .getFirst()
                 .about();

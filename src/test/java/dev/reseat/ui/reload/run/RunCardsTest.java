@@ -26,13 +26,14 @@ import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.shell.CopyScript;
+import dev.reseat.reload.shell.FileCommands;
 import dev.reseat.reload.state.OtherMounts;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.ui.changes.ChangedSample;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
-import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.reload.model.RunSituation;
 import dev.reseat.ui.reload.model.RunSummary;
 import dev.reseat.ui.state.RunView;
@@ -713,19 +714,65 @@ public class RunCardsTest {
     }
 
     @Test
-    void commandsThatCopyFilesAreNotCalledACheck() {
-        begin(three()).verified().closed();
-        ManualStep copy =
-                new ManualStep(
-                        ManualStep.Kind.CHECK_FILES,
-                        "Check first.",
-                        List.of(),
-                        Optional.empty(),
-                        "scp");
-        TextLine line =
-                new NextStepCards(situation(view(), false, true, true), recorded).line(copy);
+    void eachButtonSaysWhatItsCommandsDoAndThePageOffersThemOnce() {
+        begin(three()).sent(0).done(0).down(0, 4).closed();
+        ManualStep compareNew =
+                step(
+                        FileCommands.compare("PLUGIN_DIRECTORY/sso", SampleCluster.CORP_NEW)
+                                .orElseThrow());
+        ManualStep compareOld =
+                step(
+                        FileCommands.compare("PLUGIN_DIRECTORY/sso", SampleCluster.CORP_OLD)
+                                .orElseThrow());
+        ManualStep copy = step(CopyScript.ofFile("sso", SampleCluster.CORP_NEW, List.of("bao-1")));
+        NextSteps.Offer heal = offer(NextStep.Kind.HEAL, compareNew, copy);
+        List<NextSteps.Offer> offers =
+                List.of(
+                        heal,
+                        offer(NextStep.Kind.GO_BACK, compareOld, compareNew),
+                        offer(NextStep.Kind.RETRY, compareOld));
+        NextSteps next =
+                new NextSteps(new Recommendation.Plan(heal.step()), offers, List.of(), List.of());
+        RunCards page =
+                new RunCards(
+                        new RunSituation(
+                                view(),
+                                false,
+                                true,
+                                true,
+                                false,
+                                Optional.of(Assessment.of(SampleCluster.reachable())),
+                                next,
+                                List.of()),
+                        ZoneOffset.UTC,
+                        recorded);
 
-        assertEquals("Copy commands", line.actions().getFirst().text());
+        List<Card> all =
+                Stream.of(page.cards(), page.offers(), page.details(-1, 5))
+                        .flatMap(List::stream)
+                        .toList();
+
+        assertEquals(
+                List.of(
+                        "Copy commands that compare v0.9.2",
+                        "Copy commands that copy v0.9.2",
+                        "Copy commands that compare v0.9.1"),
+                actions(all).stream()
+                        .map(Action::text)
+                        .filter(t -> t.startsWith("Copy commands"))
+                        .toList());
+    }
+
+    private static ManualStep step(String command) {
+        return new ManualStep(
+                ManualStep.Kind.CHECK_FILES, "Check first.", List.of(), Optional.empty(), command);
+    }
+
+    private static NextSteps.Offer offer(NextStep.Kind kind, ManualStep... before) {
+        NextStep step =
+                new NextStep(
+                        kind, List.of(MountPath.auth("corp")), ReloadScope.GLOBAL, List.of(), null);
+        return new NextSteps.Offer(step, List.of(before), false, false);
     }
 
     @Test
