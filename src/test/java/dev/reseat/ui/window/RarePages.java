@@ -13,15 +13,18 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;
 import dev.reseat.session.DetachedRun;
 import dev.reseat.session.VersionOptions;
+import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.window.fixtures.RunEnds;
 import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Catalog.Pin;
+import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -113,6 +116,27 @@ final class RarePages {
                         .collect(Collectors.toMap(p -> p, Plugin::name));
         window.show(sample.withCatalog(Example.known(catalog.with(files, Set.of()))));
         RunEnds.down(RunEnds.begin(window, THREE), "checksums did not match");
+    }
+
+    /// Opens a mount that only a step-down repairs. Vault Community has no namespaces, so it reads all database connections.
+    static void cannotSave(SampleWindow window) {
+        ClusterSnapshot sample = SampleCluster.inRoot(Example.VAULT_1_20);
+        MountLocation corp = new MountLocation(sample.namespace(), THREE.getFirst());
+        ExternalMounts.Row row =
+                new ExternalMounts.Row(
+                        sample.active().orElseThrow().asked(),
+                        corp,
+                        "corp-sso",
+                        SampleCluster.CORP_OLD);
+        window.show(
+                sample.withSecrets(
+                                sample.secrets()
+                                        .map(all ->
+                                                all.stream()
+                                                        .filter(m -> !m.plugin().equals("nomad"))
+                                                        .toList()))
+                        .withExternal(Example.known(Example.external(row.withCannotSave()))));
+        window.open(new DetailsTarget.OfMount(corp.path()));
     }
 
     /// Shows the end of a run that a crash has cut off.

@@ -1,11 +1,12 @@
 package dev.reseat.ui.window;
 
 import static dev.reseat.ui.window.fixtures.Gallery.picture;
+import static dev.reseat.ui.window.fixtures.Gallery.small;
 
 import dev.reseat.reload.ReloadChoice.Pinning;
+import dev.reseat.session.Scope;
 import dev.reseat.ui.window.fixtures.RunEnds;
 import dev.reseat.ui.window.fixtures.SampleWindow;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -17,6 +18,10 @@ class RarePagesPicturesTest {
     @TestFactory
     Stream<DynamicTest> results() {
         return Stream.of(
+                picture(
+                        "rare-beside-failed-reload",
+                        w -> RunEnds.down(w.begin(SampleWindow.THREE).runs),
+                        RunEnds.CAUSE),
                 picture("rare-move-failed", RarePages::failedMove, "keeps v0.11.0", "Retry…"),
                 picture(
                         "rare-move-second-failed",
@@ -41,8 +46,12 @@ class RarePagesPicturesTest {
                 picture(
                         "rare-results-closed",
                         w -> {
-                            RunEnds.verified(w.begin(SampleWindow.THREE).runs);
-                            w.press("#reload-done").choose(List.of());
+                            w.model.selection().set(SampleWindow.THREE);
+                            w.parts.reload().setScope(Scope.GLOBAL);
+                            w.parts.reload().review();
+                            w.parts.reload().send("bao.eu.example.com");
+                            RunEnds.verified(w.runs);
+                            w.press("#reload-done");
                         },
                         "Reload of corp-sso"),
                 picture(
@@ -59,6 +68,10 @@ class RarePagesPicturesTest {
                         RarePages::standbysNeedFile,
                         "Copy commands that copy files"),
                 picture(
+                        "commands-step-down",
+                        RarePages::cannotSave,
+                        "These commands leave out oracle-db v0.11.0"),
+                picture(
                         "commands-result",
                         RarePages::sharedFileFailed,
                         "Copy commands that compare v0.9.2"),
@@ -66,6 +79,10 @@ class RarePagesPicturesTest {
                         "commands-copied",
                         w -> RarePages.standbysNeedFile(w).press("#reload-risks-copy"),
                         "Fill in PLUGIN_DIRECTORY"),
+                small(
+                        "commands-copied",
+                        w -> RarePages.standbysNeedFile(w).press("#reload-risks-copy"),
+                        "Close"),
                 picture(
                         "commands-copied-short",
                         w -> {

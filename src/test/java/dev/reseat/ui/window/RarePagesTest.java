@@ -51,8 +51,8 @@ class RarePagesTest {
 
     private static List<String> texts(SampleWindow window, String selector) {
         return Gallery.visible(window.laidOut().lookup(selector))
-                .flatMap(
-                        node -> node instanceof Labeled l ? Stream.ofNullable(l.getText()) : Stream.empty())
+                .flatMap(node ->
+                        node instanceof Labeled l ? Stream.ofNullable(l.getText()) : Stream.empty())
                 .toList();
     }
 
@@ -191,6 +191,8 @@ class RarePagesTest {
                             .startsWith("Fill in PLUGIN_DIRECTORY and"));
             assertEquals(before, button.localToScene(button.getLayoutBounds()));
             assertEquals(text, button.getScene().getFocusOwner());
+            Events.press(text, KeyCode.TAB);
+            assertEquals("copied-commands-close", button.getScene().getFocusOwner().getId());
 
             Events.press(text, KeyCode.ESCAPE);
 

@@ -26,8 +26,10 @@ public record Action(String id, String text, Kind kind, String about, Runnable r
         COPY,
         /// Copies like [#COPY], as a small button after the words of a step.
         COPY_BUTTON,
-        /// Copies shell commands, which the window then shows. See [CommandsCopied].
+        /// A small button that copies shell commands, which the window then shows. See [CommandsCopied].
         COMMANDS,
+        /// Copies like [#COMMANDS], as a link after the words of a warning.
+        COMMANDS_LINK,
         /// The cross at the end of a message.
         CLOSE
     }
@@ -61,6 +63,12 @@ public record Action(String id, String text, Kind kind, String about, Runnable r
         return new Action(id, text, Kind.COMMANDS, commands, () -> TextClipboard.copy(commands));
     }
 
+    /// Creates the same as a link, which takes less room.
+    public static Action commandsLink(String id, String commands, Collection<PluginBuild> builds) {
+        Action button = commands(id, commands, builds);
+        return new Action(id, button.text, Kind.COMMANDS_LINK, commands, button.run);
+    }
+
     public static Action close(String id, Runnable run) {
         return new Action(id, Messages.text("notice.close"), Kind.CLOSE, "", run);
     }
@@ -72,7 +80,7 @@ public record Action(String id, String text, Kind kind, String about, Runnable r
     /// Returns the action with short names of nodes. The whole ones lead its tooltip.
     public Action shortened(NodeNames names) {
         String tooltip = (names.wholeIn(text) + "\n" + about).strip();
-        return kind == Kind.COMMANDS || names.shorten(text).equals(text)
+        return copiesCommands() || names.shorten(text).equals(text)
                 ? this
                 : named(names.shorten(text)).about(tooltip);
     }
@@ -94,6 +102,10 @@ public record Action(String id, String text, Kind kind, String about, Runnable r
     }
 
     boolean copies() {
-        return kind == Kind.COPY || kind == Kind.COPY_BUTTON || kind == Kind.COMMANDS;
+        return kind == Kind.COPY || kind == Kind.COPY_BUTTON || copiesCommands();
+    }
+
+    boolean copiesCommands() {
+        return kind == Kind.COMMANDS || kind == Kind.COMMANDS_LINK;
     }
 }

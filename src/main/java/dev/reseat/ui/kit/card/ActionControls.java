@@ -19,7 +19,7 @@ final class ActionControls {
         String text = action.text();
         ButtonBase control =
                 switch (action.kind()) {
-                    case LINK, COPY -> PanelWidgets.link(id, text, () -> {});
+                    case LINK, COPY, COMMANDS_LINK -> PanelWidgets.link(id, text, () -> {});
                     case CLOSE -> button(PanelWidgets.iconButton(id, Icon.CLOSE.node(13), text));
                     case RECOMMENDED -> button(PanelWidgets.primary(id, text, () -> {}));
                     case RISKY, PLAIN, COPY_BUTTON, COMMANDS ->
@@ -32,7 +32,7 @@ final class ActionControls {
             control.getStyleClass().add("small-button");
             control.setGraphic(Icon.COPY.node(13));
         }
-        if (action.kind() == Action.Kind.COMMANDS) {
+        if (action.copiesCommands()) {
             control.setOnAction(_ -> {
                 // not by its id, which the commands of another step share
                 action.run().run();

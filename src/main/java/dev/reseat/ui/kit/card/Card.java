@@ -94,7 +94,7 @@ public record Card(
     /// @param above the cards that precede these on their page
     public static List<Card> withCommandsOnce(List<Card> above, List<Card> cards) {
         Set<String> offered = new HashSet<>();
-        Predicate<Action> isNew = a -> a.kind() != Action.Kind.COMMANDS || offered.add(a.about());
+        Predicate<Action> isNew = a -> !a.copiesCommands() || offered.add(a.about());
         return Stream.concat(above.stream(), cards.stream())
                 .map(card -> card.keeping(isNew))
                 .toList()

@@ -81,7 +81,7 @@ final class TextLineView extends HBox {
             }
             (words && !(control instanceof Button) ? links : below).add(control);
         }
-        boolean commands = line.actions().stream().anyMatch(a -> a.kind() == Action.Kind.COMMANDS);
+        boolean commands = line.actions().stream().anyMatch(Action::copiesCommands);
         if (words && !step && !commands && links.isEmpty() && below.size() == 1) {
             return List.of(new PairPane(text, below.getFirst()));
         }

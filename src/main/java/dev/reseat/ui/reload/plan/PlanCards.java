@@ -169,13 +169,13 @@ public final class PlanCards {
                         Card.framed(id, Tone.ATTENTION, "").with(warnings(id, risks, List.of())));
     }
 
-    /// Offers the commands of all checks with one button, after the last check that has any.
+    /// Offers the commands of all checks with one link, after the last check that has any.
     ///
-    /// @param builds those that the button may name
+    /// @param builds those that the link may name
     static TextLine[] warnings(String id, List<Check> checks, List<PluginBuild> builds) {
         List<Check> helped = checks.stream().filter(c -> !c.command().isEmpty()).toList();
         String commands = CopyScript.joined(helped.stream().map(Check::command).toList());
-        Action copy = Action.commands(id + "-copy", commands, builds);
+        Action copy = Action.commandsLink(id + "-copy", commands, builds);
         return checks.stream()
                 .map(c ->
                         helped.isEmpty() || !c.equals(helped.getLast())
