@@ -297,11 +297,7 @@ final class Banners {
         Clock clock = model.services().clock();
         String begun = RunSummary.minute(plan.origin().madeAt(), clock.instant(), clock.getZone());
         List<String> end = new UnseenEnd(run, begun).sentences();
-        boolean elsewhere = connection.filter(c -> c.reaches(plan)).isEmpty();
-        String advice =
-                elsewhere && !plan.rehearses()
-                        ? RunSummary.elsewhere(Journal.Where.of(plan))
-                        : Messages.text("left.final");
+        String advice = whatNext(plan, connection.filter(c -> c.reaches(plan)).isPresent());
         Card card =
                 Card.banner(LEFT, tone, end.getFirst())
                         .with(TextLine.plain(end.getLast()), TextLine.plain(advice));
@@ -316,6 +312,17 @@ final class Banners {
                             read.run();
                         });
         return connection.isPresent() ? card.with(show, close) : card.with(close);
+    }
+
+    /// @param here true if the window shows the cluster and namespace of the run
+    private static String whatNext(ReloadPlan plan, boolean here) {
+        Journal.Where where = Journal.Where.of(plan);
+        if (here || plan.rehearses()) {
+            return Messages.text("left.final");
+        }
+        return RunSummary.practiced(where)
+                ? RunSummary.elsewhere(where)
+                : Messages.text("left.final.elsewhere", where.place());
     }
 
     private static Card card(String id, Notice notice) {

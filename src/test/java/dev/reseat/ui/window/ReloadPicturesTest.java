@@ -134,7 +134,11 @@ class ReloadPicturesTest {
                         },
                         "continues in the background",
                         "Stop after this step"),
-                picture("left-crash", ReloadPicturesTest::left, "Nothing will be sent again."),
+                picture(
+                        "left-crash",
+                        ReloadPicturesTest::left,
+                        "was cut off",
+                        "nothing will be sent again."),
                 small(
                         "left-crash-elsewhere",
                         w -> {
