@@ -340,8 +340,8 @@ public record ReloadResults(
         }
     }
 
-    /// Only the active node opens connections, whichever that is.
-    private static FailedReload ofConnection(ReloadRun run, ConnectionResult result, String node) {
+    /// Converts the result of a connection. Only the active node opens connections, whichever that is.
+    public static FailedReload ofConnection(ReloadRun run, ConnectionResult result, String node) {
         String error = sentence(result.reason());
         return new FailedReload(
                 new MountLocation(run.plan().origin().namespace(), result.connection().engine()),

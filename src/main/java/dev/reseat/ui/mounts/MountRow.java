@@ -14,8 +14,10 @@ import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.MountSettings;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.NextStart;
 import java.util.List;
@@ -39,7 +41,9 @@ public record MountRow(
         implements Row {
     /// Creates the row of a database connection. Its next build comes from the catalog. It never needs a reload itself, because
     /// only its engine can be reloaded.
-    MountRow with(DatabaseConnection connection, Part<Catalog> catalog) {
+    MountRow with(DatabaseConnection connection, Assessment now) {
+        Part<Catalog> catalog = now.snapshot().catalog();
+        Optional<FailedReload> failure = now.failureOf(connection);
         String reported = connection.running();
         Mount shown =
                 new Mount(
@@ -66,11 +70,11 @@ public record MountRow(
                         state,
                         assessed.namespace(),
                         false,
-                        false,
+                        failure.isPresent(),
                         List.of()),
                 connection,
                 next,
-                null,
+                failure.map(MountBadge::ofConnection).orElse(null),
                 namespace,
                 names);
     }
@@ -159,14 +163,14 @@ public record MountRow(
     /// The state as a word, also if the mount is in order.
     String stateWord() {
         if (connection != null) {
-            return "";
+            return state();
         }
         return stateBadge == null ? Messages.text("mounts.state.inOrder") : stateBadge.word();
     }
 
     /// The state without the nodes that it is about, for the filter.
     String stateKind() {
-        return connection == null ? MountBadge.kind(assessed.state()) : "";
+        return connection == null ? MountBadge.kind(assessed.state()) : state();
     }
 
     String state() {

@@ -215,7 +215,7 @@ public final class MountsModel {
             if (!a.elsewhere()) {
                 connections
                         .getOrDefault(a.mount().path(), List.of())
-                        .forEach(c -> rows.add(row.with(c, snapshot.catalog())));
+                        .forEach(c -> rows.add(row.with(c, assessment)));
             }
         }
         return rows;

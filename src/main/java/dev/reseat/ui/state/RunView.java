@@ -1,9 +1,12 @@
 package dev.reseat.ui.state;
 
+import dev.reseat.reload.ConnectionResult;
+import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadTarget.Connections.Config;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.RunFailures;
 import dev.reseat.reload.state.ConnectionResults;
@@ -12,15 +15,20 @@ import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.UnnamedFailure;
 import dev.reseat.reload.verdict.PlainSuccess;
+import dev.reseat.reload.verdict.ReloadResults;
 import dev.reseat.ui.text.BadgeText;
+import dev.reseat.ui.text.CellBadge;
 import dev.reseat.ui.text.CellStatus;
+import dev.reseat.ui.text.DownConnections;
 import dev.reseat.ui.text.NodeFact;
 import dev.reseat.ui.text.StatusCounts;
+import dev.reseat.ui.text.Tone;
 import dev.reseat.ui.text.VerdictBadge;
-import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.Node;
 import java.time.Duration;
@@ -40,9 +48,9 @@ import org.jspecify.annotations.Nullable;
 /// value in the same turn of the FX thread.
 ///
 /// @param places where the plan has each mount and node
-/// @param mounts the state of each mount in the plan
+/// @param mounts the state of each mount in the plan. An engine has failed if one of its connections is down.
 /// @param damage all mounts that are down, in the plan or not
-/// @param unconfirmed see [NodeFact#unconfirmed]
+/// @param nodes the state of each node about which the run knows something
 /// @param worse true if a later check has found trouble that the verdict doesn't know. Screens then show the check instead.
 /// @param plain the kind of a green end without proof; empty for any other state
 public record RunView(
@@ -51,7 +59,8 @@ public record RunView(
         PlanPlaces places,
         List<CellStatus> mounts,
         Damage damage,
-        List<String> unconfirmed,
+        DownConnections connections,
+        List<NodeFact> nodes,
         boolean worse,
         Optional<PlainSuccess> plain) {
     public RunView(Progress progress, EventLog events, PlanPlaces places) {
@@ -59,13 +68,56 @@ public record RunView(
                 progress,
                 events,
                 places.in(progress.run()),
-                IntStream.range(0, progress.run().plan().mounts().size())
-                        .mapToObj(m -> StatusCounts.ofMount(progress.run(), m).together())
-                        .toList(),
                 Damage.of(progress.run()),
-                NodeFact.unconfirmed(progress.run()),
+                DownConnections.of(progress.run()));
+    }
+
+    private RunView(
+            Progress progress,
+            EventLog events,
+            PlanPlaces places,
+            Damage damage,
+            DownConnections connections) {
+        this(
+                progress,
+                events,
+                places,
+                IntStream.range(0, progress.run().plan().mounts().size())
+                        .mapToObj(m -> status(progress.run(), m, connections))
+                        .toList(),
+                damage,
+                connections,
+                NodeFact.of(progress.run(), damage, places.mounts(), true),
                 isWorse(progress.run()),
                 PlainSuccess.of(progress.run()));
+    }
+
+    private static CellStatus status(ReloadRun run, int mount, DownConnections connections) {
+        CellStatus own = StatusCounts.ofMount(run, mount).together();
+        boolean broken = connections.byEngine().containsKey(run.plan().mounts().get(mount).path());
+        return broken && !own.bad() ? CellStatus.FAILED : own;
+    }
+
+    /// Counts the connections of a mount that are down. Empty if it has none, or if it has failed itself.
+    public Optional<BadgeText> connectionsDown(int mount) {
+        return connections
+                .ofEngine(run().plan().mounts().get(mount).path())
+                .filter(_ -> !StatusCounts.ofMount(run(), mount).together().bad());
+    }
+
+    /// Returns the same for one node.
+    public Optional<BadgeText> connectionsDown(int mount, int node) {
+        return connections
+                .ofEngine(run().plan().mounts().get(mount).path(), run().nodes().get(node).name())
+                .filter(_ -> !CellStatus.of(run(), mount, node).bad());
+    }
+
+    /// Returns the badge of a mount at a node. The cells are the record of the run, so they lose their green once the present is worse.
+    public BadgeText cell(int mount, int node) {
+        BadgeText cell = CellBadge.of(run(), mount, node);
+        boolean outdated = worse && CellStatus.of(run(), mount, node).done();
+        return connectionsDown(mount, node)
+                .orElse(outdated ? new BadgeText(cell.word(), Tone.NEUTRAL, cell.why()) : cell);
     }
 
     /// Returns true if the run has ended as [PlainSuccess#RELOADED].
@@ -88,7 +140,7 @@ public record RunView(
         return !damage.none()
                 || worse
                 || run.outage().isPresent()
-                || !ConnectionResults.of(run).down().isEmpty()
+                || !connections.all().isEmpty()
                 || check.map(c -> !c.impaired().isEmpty() || (!c.allWell() && (reported || failed)))
                         .orElse(reported);
     }
@@ -177,22 +229,53 @@ public record RunView(
         return events.begunAt();
     }
 
-    /// Returns what the run knows better than a snapshot, which is older until everything is read again after the verdict.
-    Map<MountLocation, MountState> newerThan(ClusterSnapshot snapshot) {
-        Map<MountLocation, MountState> states = new HashMap<>();
-        if (run().endedAt().filter(end -> after(snapshot, end)).isEmpty()) {
-            Namespace here = run().plan().origin().namespace();
-            places.mounts()
-                    .forEach((path, m) -> {
-                        if (mounts.get(m).done()) {
-                            states.put(new MountLocation(here, path), new MountState.InOrder());
-                        }
-                    });
-            damage.places().stream()
-                    .collect(Collectors.groupingBy(Damage.Place::mount))
-                    .forEach((mount, down) -> states.put(mount, down(down)));
+    /// Adds what the run knows better than an assessment, which is older until everything is read again after the verdict.
+    Assessment addTo(Assessment read) {
+        if (run().endedAt().filter(end -> after(read.snapshot(), end)).isPresent()) {
+            return read;
         }
-        return states;
+        Map<MountLocation, MountState> states = new HashMap<>();
+        inOrder().forEach(m -> states.put(run().plan().locate(m), new MountState.InOrder()));
+        damage.places().stream()
+                .collect(Collectors.groupingBy(Damage.Place::mount))
+                .forEach((mount, down) -> states.put(mount, down(down)));
+        Assessment newer = read.with(states);
+        if (connections.all().isEmpty()) {
+            return newer;
+        }
+        List<FailedReload> broken =
+                connections.all().stream()
+                        .map(c -> ReloadResults.ofConnection(run(), c.result(), c.node()))
+                        .toList();
+        return newer.with(newer.failures().withNewer(broken));
+    }
+
+    /// Lists the mounts that have shown that they work as planned.
+    private Stream<PlannedMount> inOrder() {
+        Set<MountPath> doubted = doubtedEngines();
+        return IntStream.range(0, mounts.size())
+                .filter(m -> mounts.get(m).done() && confirmed(m))
+                .mapToObj(run().plan().mounts()::get)
+                .filter(m -> !doubted.contains(m.path()));
+    }
+
+    private boolean confirmed(int mount) {
+        return IntStream.range(0, run().nodes().size())
+                .allMatch(node -> run().confirmed(new ReloadEvent.CellRef(mount, node)));
+    }
+
+    /// Finds the engines with a connection that has failed before, and hasn't connected in this run.
+    private Set<MountPath> doubtedEngines() {
+        Set<Config> failed = new HashSet<>();
+        run().plan().connections().stream()
+                .filter(PlannedConnection::failed)
+                .forEach(c -> failed.add(c.config()));
+        if (!failed.isEmpty()) {
+            ConnectionResults.of(run()).all().stream()
+                    .filter(c -> c.result().state() == ConnectionResult.State.CONNECTS)
+                    .forEach(c -> failed.remove(c.result().connection()));
+        }
+        return failed.stream().map(Config::engine).collect(Collectors.toSet());
     }
 
     private static boolean after(ClusterSnapshot s, Instant end) {
@@ -207,9 +290,10 @@ public record RunView(
                 nodes, false, String.join(", ", nodes), places.getFirst().words());
     }
 
-    /// Returns the inputs of [#newerThan(ClusterSnapshot)]. They change far less often than a large run has events.
+    /// Returns the inputs of [#addTo(Assessment)]. They change far less often than a large run has events.
     List<Object> states() {
-        return List.of(places, mounts.stream().filter(CellStatus::done).count(), damage, over());
+        long done = mounts.stream().filter(CellStatus::done).count();
+        return List.of(places, done, run().connectionChecks().size(), damage, over());
     }
 
     public boolean over() {

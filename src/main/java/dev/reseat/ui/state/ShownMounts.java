@@ -31,7 +31,7 @@ public final class ShownMounts {
             Optional<Assessment> here, Optional<AllNamespaces> all, Optional<RunView> run) {
         Optional<Assessment> merged() {
             return here.map(h -> all.map(h::with).orElse(h))
-                    .map(a -> run.map(r -> a.with(r.newerThan(a.snapshot()))).orElse(a));
+                    .map(a -> run.map(r -> r.addTo(a)).orElse(a));
         }
     }
 

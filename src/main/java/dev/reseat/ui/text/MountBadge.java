@@ -1,6 +1,9 @@
 package dev.reseat.ui.text;
 
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.MountState;
+import java.util.List;
 import java.util.Optional;
 
 /// Word, color and reason for the state of a mount. No other class decides them.
@@ -44,6 +47,28 @@ public final class MountBadge {
             case MountState.Unknown s ->
                     badge(Messages.text("mounts.state.unknown"), Tone.NEUTRAL, sentence(s.why()));
         };
+    }
+
+    /// Returns the badge of a database connection whose failure stands.
+    public static BadgeText ofConnection(FailedReload failure) {
+        String why =
+                Messages.text(
+                        "mounts.connection.failed",
+                        failure.node().name(),
+                        failure.when(),
+                        failure.errorForUser());
+        return of(new MountState.LastReloadFailed(why, true)).orElseThrow();
+    }
+
+    /// Counts the connections of an engine or a node whose failure stands. Empty if there are none.
+    public static Optional<BadgeText> ofConnections(List<String> labels) {
+        if (labels.isEmpty()) {
+            return Optional.empty();
+        }
+        return badge(
+                Messages.text("board.connections.failed", labels.size()),
+                Tone.DANGER_OUTLINE,
+                Messages.text("board.connections.failed.why", Plurals.some(labels)));
     }
 
     private static String unknownOn(MountState.Unanswered state) {

@@ -5,7 +5,7 @@ import static dev.reseat.ui.text.CellStatus.RELOADING;
 
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
-import dev.reseat.reload.state.ConnectionResults;
+import dev.reseat.reload.state.ConnectionResults.AtNode;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.UnconfirmedNodes;
@@ -13,45 +13,48 @@ import dev.reseat.vault.plugins.MountPath;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// State of one node in a run.
+/// State of one node in a run, for its bar in the panel and its card on the board.
 ///
 /// @param number its place in the plan; higher for a node outside the plan
 /// @param word the worst state among its mounts
 /// @param counts its mounts by state, with other mounts and database connections that are down
 public record NodeFact(int number, String name, String word, Tone tone, StatusCounts counts) {
-    /// Summarizes each node.
+    /// Summarizes each node about which the run has something to count.
     ///
     /// @param mounts the place of each mount in the plan
     /// @param known true if it is known how the mounts are now
     public static List<NodeFact> of(
             ReloadRun run, Damage damage, Map<MountPath, Integer> mounts, boolean known) {
         List<String> unconfirmed = unconfirmed(run);
-        List<ConnectionResults.AtNode> connections =
-                run.verdict().isPresent() ? ConnectionResults.of(run).down() : List.of();
-        List<String> names = names(run, damage);
+        DownConnections connections = DownConnections.of(run);
+        List<String> names =
+                names(run, damage, connections.all().stream().map(AtNode::node).toList());
         List<NodeFact> facts = new ArrayList<>();
-        for (String name : names) {
-            int n = facts.size();
-            int broken = (int) connections.stream().filter(c -> c.node().equals(name)).count();
+        for (int n = 0; n < names.size(); n++) {
+            String name = names.get(n);
+            List<AtNode> broken = connections.at(name);
+            int down = damage.at(name) + broken.size();
             StatusCounts counts =
                     n < run.nodes().size()
-                            ? counts(run, n, damage, mounts).add(DOWN, broken)
-                            : onlyDown(run, damage.at(name));
+                            ? counts(run, n, damage, broken, mounts)
+                            : onlyDown(run, down);
             if (unconfirmed.contains(name) && counts.together().done()) {
                 counts.unconfirmed();
             }
             if (known && run.hasStopped(name)) {
                 facts.add(stopped(n, name));
-            } else {
-                facts.add(of(n, name, counts, known ? damage.at(name) + broken : 0));
+            } else if (counts.all() > 0) {
+                facts.add(of(n, name, counts, known ? down : 0));
             }
         }
         return facts;
@@ -91,7 +94,7 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
     ///
     /// @param othersRespond true if the check has reached all mounts, and nothing else is wrong
     public static List<NodeFact> checked(ReloadRun run, Damage damage, boolean othersRespond) {
-        List<String> names = names(run, damage);
+        List<String> names = names(run, damage, List.of());
         List<NodeFact> facts = new ArrayList<>();
         for (int n = 0; n < names.size(); n++) {
             String name = names.get(n);
@@ -111,11 +114,14 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
         return facts;
     }
 
-    /// Lists the run's nodes, then others on which mounts are down, such as a node that has become active.
-    private static List<String> names(ReloadRun run, Damage damage) {
+    /// Lists the run's nodes, then others on which something is down, such as a node that has become active.
+    private static List<String> names(ReloadRun run, Damage damage, List<String> withConnections) {
         List<String> own = run.nodes().stream().map(PlannedNode::name).toList();
-        return Stream.concat(own.stream(), damage.nodes().stream().filter(n -> !own.contains(n)))
-                .toList();
+        Stream<String> others =
+                Stream.concat(damage.nodes().stream(), withConnections.stream())
+                        .distinct()
+                        .filter(n -> !own.contains(n));
+        return Stream.concat(own.stream(), others).toList();
     }
 
     private static StatusCounts onlyDown(ReloadRun run, int down) {
@@ -131,16 +137,28 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
         return doubts ? UnconfirmedNodes.nodes(run) : List.of();
     }
 
+    /// Counts the cells of a node. A mount that is down replaces its cell, and connections that are down replace their engine's.
     private static StatusCounts counts(
-            ReloadRun run, int node, Damage damage, Map<MountPath, Integer> mounts) {
-        StatusCounts counts = StatusCounts.ofNode(run, node);
+            ReloadRun run,
+            int node,
+            Damage damage,
+            List<AtNode> broken,
+            Map<MountPath, Integer> mounts) {
+        StatusCounts counts = StatusCounts.ofNode(run, node).add(DOWN, broken.size());
+        Set<MountPath> replaced = new HashSet<>();
+        broken.forEach(c -> replaced.add(c.result().connection().engine()));
         for (Damage.Place place : damage.places()) {
             if (place.node().equals(run.nodes().get(node).name())) {
                 counts.add(DOWN, 1);
-                Integer mount = mounts.get(place.mount().path());
-                if (place.part() != Damage.Part.NOT_PLANNED && mount != null) {
-                    counts.add(CellStatus.of(run, mount, node), -1);
+                if (place.part() != Damage.Part.NOT_PLANNED) {
+                    replaced.add(place.mount().path());
                 }
+            }
+        }
+        for (MountPath path : replaced) {
+            Integer mount = mounts.get(path);
+            if (mount != null) {
+                counts.add(CellStatus.of(run, mount, node), -1);
             }
         }
         return counts;

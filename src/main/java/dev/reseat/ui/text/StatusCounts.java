@@ -94,7 +94,8 @@ public final class StatusCounts {
                 + count(UNCONFIRMED);
     }
 
-    /// Returns the summary state. Failures take precedence, and nothing counts as done until everything is.
+    /// Returns the summary state. Failures take precedence, and nothing counts as done until everything is. Without any count
+    /// it is unknown.
     public CellStatus together() {
         return Stream.of(
                         DOWN,
@@ -107,10 +108,11 @@ public final class StatusCounts {
                         UNCONFIRMED,
                         UNVERIFIED,
                         DONE,
-                        REPORTED)
+                        REPORTED,
+                        VERIFIED)
                 .filter(s -> count(s) > 0)
                 .findFirst()
-                .orElse(VERIFIED);
+                .orElse(UNKNOWN);
     }
 
     /// Returns one word if all are done or have the same state. Otherwise counts those that failed or are unknown, or else the finished ones.

@@ -425,6 +425,13 @@ public final class Assessment {
         return failuresByMount.getOrDefault(mount, List.of());
     }
 
+    /// The standing failure of a database connection in this namespace.
+    public Optional<FailedReload> failureOf(DatabaseConnection connection) {
+        return failuresOf(new MountLocation(snapshot.namespace(), connection.engine())).stream()
+                .filter(f -> f.ofConnection() && f.connection().equals(connection.name()))
+                .findFirst();
+    }
+
     /// Returns true if the mount at a failure's path in this namespace runs the build that failed.
     public boolean runsBuildOf(FailedReload failure) {
         return mount(failure.mount().path())

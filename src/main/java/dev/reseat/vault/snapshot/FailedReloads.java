@@ -62,6 +62,20 @@ public record FailedReloads(
                 standing, old, past, unanswered, doubts, unread, unreadNote, newer, writing);
     }
 
+    /// Adds standing failures that the history doesn't have yet.
+    public FailedReloads withNewer(List<FailedReload> newer) {
+        return new FailedReloads(
+                Stream.concat(newer.stream(), standing.stream()).toList(),
+                old,
+                past,
+                unanswered,
+                doubts,
+                unread,
+                unreadNote,
+                starts,
+                writing);
+    }
+
     /// Returns the reloads that no success has followed: standing failures, notes, lost answers and doubts.
     public Stream<FailedReload> open() {
         return Stream.of(standing, old, unanswered, doubts).flatMap(List::stream);

@@ -3,17 +3,25 @@ package dev.reseat.ui.board.content;
 import dev.reseat.ui.board.canvas.Glyph;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.MountBadge;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.FailedReload;
 import java.util.List;
 import java.util.Optional;
 
 /// A database connection on the board, below its engine.
-public record BoardConnection(DatabaseConnection connection) {
+///
+/// @param failure its failure, while that stands
+public record BoardConnection(DatabaseConnection connection, Optional<FailedReload> failure) {
     public record Key(MountPath engine, String name) {}
+
+    boolean failed() {
+        return failure.isPresent();
+    }
 
     boolean matches(FilterWords words) {
         return words.in(
@@ -31,8 +39,12 @@ public record BoardConnection(DatabaseConnection connection) {
                 : Optional.empty();
     }
 
-    /// The running or the configured version, if there is one.
+    /// Its failure, or else the running or the configured version, if there is one.
     Optional<BadgeText> badge() {
+        return failure.map(MountBadge::ofConnection).or(this::version);
+    }
+
+    private Optional<BadgeText> version() {
         if (!connection.read()) {
             return badge("board.connection.unread", "board.connection.unread.why");
         }
@@ -57,7 +69,7 @@ public record BoardConnection(DatabaseConnection connection) {
     List<MountNote> flags() {
         return connection.read()
                 ? List.of()
-                : badge().map(m -> new MountNote(Glyph.UNKNOWN, m)).stream().toList();
+                : version().map(m -> new MountNote(Glyph.UNKNOWN, m)).stream().toList();
     }
 
     Key key() {

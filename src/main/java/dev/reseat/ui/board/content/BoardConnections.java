@@ -7,6 +7,7 @@ import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
 import java.util.Comparator;
@@ -23,7 +24,8 @@ record BoardConnections(
         Part<Databases> part,
         Map<MountPath, List<BoardConnection>> below,
         Map<MountPath, MountNote> unread) {
-    static BoardConnections of(Part<Databases> part, CatalogRows catalog) {
+    static BoardConnections of(Assessment now, CatalogRows catalog) {
+        Part<Databases> part = now.snapshot().databases();
         Comparator<BoardConnection> order =
                 Comparator.comparing((BoardConnection c) -> c.asksFor().isEmpty())
                         .thenComparing(c -> c.asksFor().filter(catalog::external).isEmpty())
@@ -32,7 +34,7 @@ record BoardConnections(
         return new BoardConnections(
                 part,
                 part.known().map(Databases::connections).orElse(List.of()).stream()
-                        .map(BoardConnection::new)
+                        .map(c -> new BoardConnection(c, now.failureOf(c)))
                         .sorted(order)
                         .collect(Collectors.groupingBy(c -> c.connection().engine())),
                 part.known().map(Databases::closed).orElse(List.of()).stream()

@@ -48,7 +48,17 @@ public record BoardMount(
     /// @param unread explains which connections are unreadable; empty if all are readable
     BoardMount above(List<BoardConnection> below, Optional<MountNote> unread) {
         List<MountNote> all = Stream.concat(flags.stream(), unread.stream()).toList();
-        return new BoardMount(assessed, plugin, all, badge, List.copyOf(below), name);
+        return new BoardMount(assessed, plugin, all, badge(below), List.copyOf(below), name);
+    }
+
+    /// Counts the connections that have failed, unless the engine has a graver problem of its own.
+    private @Nullable BadgeText badge(List<BoardConnection> below) {
+        if (badge != null && badge.tone() == Tone.DANGER) {
+            return badge;
+        }
+        List<String> failed =
+                below.stream().filter(BoardConnection::failed).map(BoardConnection::name).toList();
+        return MountBadge.ofConnections(failed).orElse(badge);
     }
 
     /// Returns the mount if it matches the filter, with all its connections. Otherwise returns it with only the matching
@@ -58,7 +68,9 @@ public record BoardMount(
             return Optional.of(this);
         }
         List<BoardConnection> some = connections.stream().filter(c -> c.matches(words)).toList();
-        return some.isEmpty() ? Optional.empty() : Optional.of(above(some, Optional.empty()));
+        return some.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new BoardMount(assessed, plugin, flags, badge, some, name));
     }
 
     private String searchText() {

@@ -53,7 +53,7 @@ public record BoardPicture(
     public static BoardPicture of(Assessment assessment, Settings settings, Optional<RunView> run) {
         ClusterSnapshot snapshot = assessment.snapshot();
         CatalogRows catalog = CatalogRows.of(snapshot.catalog());
-        BoardConnections connections = BoardConnections.of(snapshot.databases(), catalog);
+        BoardConnections connections = BoardConnections.of(assessment, catalog);
         FilterWords words = FilterWords.of(settings.filter());
         Set<MountPath> planned = run.map(r -> r.places().mounts().keySet()).orElse(Set.of());
         List<BoardMount> mounts = mounts(assessment, catalog, connections);

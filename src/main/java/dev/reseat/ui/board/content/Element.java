@@ -151,6 +151,9 @@ public sealed interface Element {
         return switch (this) {
             case OfMount m when m.mount().problem() -> badge().map(BadgeText::tone);
             case OfGroup _ -> badge().map(BadgeText::tone);
+            case OfConnection c when c.connection.failed() -> badge().map(BadgeText::tone);
+            case OfRest r when r.rest.stream().anyMatch(BoardConnection::failed) ->
+                    Optional.of(Tone.DANGER);
             case OfPlugin p
                     when p.card.trouble().serious() || p.card.badge().tone() == Tone.DANGER ->
                     Optional.of(Tone.DANGER);

@@ -2,8 +2,11 @@ package dev.reseat.ui.board.content;
 
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.MountBadge;
 import dev.reseat.ui.text.NodeBadge;
 import dev.reseat.ui.text.NodeNames;
+import dev.reseat.ui.text.Tone;
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.snapshot.Assessment;
@@ -42,8 +45,25 @@ public record NodeCard(
         return NodeBadge.of(node).bad();
     }
 
+    /// Returns the node's health. If that is good, counts the database connections that have failed there.
+    /// A standby opens none.
+    private static BadgeText seen(Node node, Assessment assessment) {
+        BadgeText health = NodeBadge.of(node, assessment);
+        if (health.tone() != Tone.SUCCESS || !node.active()) {
+            return health;
+        }
+        Namespace here = assessment.snapshot().namespace();
+        List<String> failed =
+                assessment.failures().standing().stream()
+                        .filter(f -> f.ofConnection() && f.node().is(node))
+                        .map(f -> f.subject(here))
+                        .distinct()
+                        .toList();
+        return MountBadge.ofConnections(failed).orElse(health);
+    }
+
     private static NodeCard of(Node node, Assessment assessment, Instant now) {
-        BadgeText seen = NodeBadge.of(node, assessment);
+        BadgeText seen = seen(node, assessment);
         boolean runsPlugins =
                 (node.active() || assessment.snapshot().traits().othersRunPlugins())
                         && !node.seal().closed();
@@ -77,7 +97,7 @@ public record NodeCard(
                         : Messages.text("board.pair", node.role().label(), node.seal().label());
         String detail =
                 // trouble needs the whole line
-                node.version().isEmpty() || seen.bad()
+                node.version().isEmpty() || seen.bad() || seen.tone() == Tone.DANGER_OUTLINE
                         ? seen.word()
                         : Messages.text("board.pair", seen.word(), node.version());
         return new NodeCard(

@@ -39,7 +39,7 @@ public final class BoardState {
             new IdentityCache<>(ChangedOnBoard::new);
     private final IdentityCache<MountIndex, PlanPlaces, RunRows.Numbers> planned =
             new IdentityCache<>(RunRows.Numbers::of);
-    private final IdentityCache<RunRows.Numbers, List<CellStatus>, RunRows> reloaded =
+    private final IdentityCache<RunRows.Numbers, RunView, RunRows> reloaded =
             new IdentityCache<>(RunRows::new);
 
     /// @param changed runs when the board must be redrawn
@@ -154,7 +154,7 @@ public final class BoardState {
     }
 
     private RunRows rows(RunView view) {
-        return reloaded.of(planned.of(model.picture().all(), view.places()), view.mounts());
+        return reloaded.of(planned.of(model.picture().all(), view.places()), view);
     }
 
     /// Returns an element's state in the current reload; empty if it isn't part of it.

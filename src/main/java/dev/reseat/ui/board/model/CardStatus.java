@@ -4,6 +4,7 @@ import dev.reseat.ui.board.canvas.BoardCanvas;
 import dev.reseat.ui.board.canvas.BoardColor;
 import dev.reseat.ui.board.content.Element;
 import dev.reseat.ui.text.BadgeText;
+import dev.reseat.ui.text.Tone;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,7 @@ public record CardStatus(
         String brief,
         @Nullable BoardColor outline) {
     static CardStatus of(Element element, Optional<RunBadge> run) {
-        boolean bad = run.filter(r -> r.standing().bad()).isPresent();
+        boolean bad = run.filter(r -> r.badge().tone() == Tone.DANGER).isPresent();
         boolean reloading = run.filter(RunBadge::reloading).isPresent();
         BoardColor own = element.problem().map(BoardCanvas::strong).orElse(null);
         return new CardStatus(

@@ -7,12 +7,19 @@ import dev.reseat.ui.text.StatusCounts;
 
 /// The reload state on a card of the board.
 public record RunBadge(CellStatus standing, BadgeText badge) {
-    static RunBadge of(StatusCounts mounts) {
+    /// @param unfinished true if one of the mounts was reloaded on only some of its nodes
+    static RunBadge of(StatusCounts mounts, boolean unfinished) {
         CellStatus together = mounts.together();
+        boolean noneDone = mounts.count(CellStatus.NOT_RELOADED) == mounts.all();
+        String word = unfinished && noneDone ? Messages.text("run.unfinished") : mounts.words();
         return new RunBadge(
                 together,
-                new BadgeText(
-                        mounts.words(), together.tone(), mounts.sentence("board.stage.node")));
+                new BadgeText(word, together.tone(), mounts.sentence("board.stage.node")));
+    }
+
+    /// Creates the state of an engine with connections that are down.
+    static RunBadge failed(BadgeText connections) {
+        return new RunBadge(CellStatus.FAILED, connections);
     }
 
     /// Returns the state alone. A count of what is done stays, because *not reloaded* would deny it.

@@ -10,9 +10,12 @@ import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.CellBadge;
 import dev.reseat.ui.text.CellStatus;
+import dev.reseat.ui.text.DownConnections;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.NodeFact;
 import dev.reseat.ui.text.StatusCounts;
 import dev.reseat.ui.text.Tone;
+import dev.reseat.vault.plugins.MountPath;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
@@ -27,12 +30,16 @@ record RunOnBoard(RunView view, RunRows rows) {
     /// that node. While a mount is hovered, nodes show the state of that mount.
     Optional<RunBadge> runBadge(Element element, Optional<Element> pointed) {
         return switch (element) {
-            case Element.OfMount _ -> placeOfMount(element).map(m -> mountBadge(m, pointed));
-            case Element.OfNode(NodeCard card) ->
-                    placeOfNode(element).map(n -> nodeBadge(n, pointed)).or(() -> needsFile(card));
+            case Element.OfMount m ->
+                    placeOfMount(m).map(at -> mountBadge(at, pointed)).or(() -> engine(m, pointed));
+            case Element.OfNode n -> nodeBadge(n, pointed).or(() -> needsFile(n.card()));
             case Element.OfPlugin p when p.card().database() -> Optional.empty();
+            case Element.OfConnection c ->
+                    view.connections()
+                            .ofConnection(c.engine().mount().path(), c.connection().name())
+                            .map(badge -> new RunBadge(CellStatus.DOWN, badge));
             case Element e when e.part() -> Optional.empty();
-            case Element e -> group(e, e.plugin()).map(RunBadge::of);
+            case Element e -> group(e, e.plugin());
         };
     }
 
@@ -41,9 +48,36 @@ record RunOnBoard(RunView view, RunRows rows) {
         return node.isPresent() ? cell(mount, node.get()) : mount(mount);
     }
 
-    private RunBadge nodeBadge(int node, Optional<Element> pointed) {
+    /// Counts the connections that are down below an engine that isn't reloaded.
+    private Optional<RunBadge> engine(Element.OfMount engine, Optional<Element> pointed) {
+        if (!engine.mount().selectable()) {
+            return Optional.empty();
+        }
+        MountPath path = engine.mount().path();
+        Optional<BadgeText> down =
+                pointed.orElse(null) instanceof Element.OfNode node
+                        ? view.connections().ofEngine(path, nameInRun(node))
+                        : view.connections().ofEngine(path);
+        return down.map(RunBadge::failed);
+    }
+
+    private String nameInRun(Element.OfNode node) {
+        return placeOfNode(node).map(n -> run().nodes().get(n).name()).orElse(node.label());
+    }
+
+    private Optional<RunBadge> nodeBadge(Element.OfNode node, Optional<Element> pointed) {
+        Optional<Integer> place = placeOfNode(node);
         Optional<Integer> mount = pointed.flatMap(this::placeOfMount);
-        return mount.isPresent() ? cell(mount.get(), node) : node(node);
+        if (place.isPresent() && mount.isPresent()) {
+            return Optional.of(cell(mount.get(), place.get()));
+        }
+        if (place.isPresent()) {
+            return node(place.get());
+        }
+        return view.nodes().stream()
+                .filter(n -> n.number() >= run().nodes().size() && n.name().equals(node.label()))
+                .findFirst()
+                .map(this::badge);
     }
 
     /// Marks a node that isn't reloaded, but starts the new program once it leads or returns.
@@ -64,7 +98,7 @@ record RunOnBoard(RunView view, RunRows rows) {
     Optional<CellStatus> standing(Element element, PluginName plugin, Optional<Element> pointed) {
         return element.mounts().size() == 1
                 ? runBadge(element, pointed).map(RunBadge::standing)
-                : group(element, Optional.of(plugin)).map(StatusCounts::together);
+                : group(element, Optional.of(plugin)).map(RunBadge::standing);
     }
 
     /// Returns the place of a mount in the plan; empty for other elements. Another namespace may have a mount with the same path.
@@ -81,17 +115,26 @@ record RunOnBoard(RunView view, RunRows rows) {
     }
 
     /// Summarizes the mounts of an element, or only those of one plugin. Empty if none is reloaded.
-    private Optional<StatusCounts> group(Element element, Optional<PluginName> plugin) {
+    private Optional<RunBadge> group(Element element, Optional<PluginName> plugin) {
         Range range = element instanceof Element.OfPlugin ? Range.ALL : element.mounts();
-        return Optional.of(rows.count(range, plugin)).filter(counts -> counts.all() > 0);
+        return Optional.of(rows.count(range, plugin))
+                .filter(counts -> counts.all() > 0)
+                .map(counts -> RunBadge.of(counts, rows.anyUnfinished(range, plugin)));
     }
 
     RunBadge cell(int mount, int node) {
-        return new RunBadge(CellStatus.of(run(), mount, node), CellBadge.of(run(), mount, node));
+        return view.connectionsDown(mount, node)
+                .map(RunBadge::failed)
+                .orElseGet(() ->
+                        new RunBadge(CellStatus.of(run(), mount, node), view.cell(mount, node)));
     }
 
-    /// Returns the state of a mount. If its cells differ, names the worst state and where it occurred.
     RunBadge mount(int mount) {
+        return view.connectionsDown(mount).map(RunBadge::failed).orElseGet(() -> cells(mount));
+    }
+
+    /// Sums up the cells of a mount. If they differ, names the worst state and where it occurred.
+    private RunBadge cells(int mount) {
         StatusCounts cells = StatusCounts.ofMount(run(), mount);
         CellStatus standing = cells.together();
         String all = cells.sentence("board.stage.rest");
@@ -119,37 +162,49 @@ record RunOnBoard(RunView view, RunRows rows) {
         return new RunBadge(standing, new BadgeText(word, cell.tone(), why + " " + all));
     }
 
-    /// Returns the state of a node  over all mounts.
-    RunBadge node(int node) {
-        StatusCounts cells = StatusCounts.ofNode(run(), node);
-        String name = run().nodes().get(node).name();
-        if (view.unconfirmed().contains(name) && cells.together().done()) {
+    /// Returns the state of a node as its bar has it. Empty if the run knows nothing about the node.
+    Optional<RunBadge> node(int node) {
+        return view.nodes().stream().filter(n -> n.number() == node).findFirst().map(this::badge);
+    }
+
+    /// A card has room for a longer word than a bar: the new version, or that the node reloads.
+    private RunBadge badge(NodeFact node) {
+        StatusCounts counts = node.counts();
+        CellStatus standing = counts.together();
+        String word = node.word();
+        if (standing == CellStatus.RELOADING) {
+            word = counts.words();
+        } else if (standing == CellStatus.VERIFIED && counts.all() == 1) {
+            word = view.cell(0, node.number()).word();
+        }
+        return new RunBadge(standing, new BadgeText(word, node.tone(), why(node)));
+    }
+
+    /// Gives the first reason for a node's state, and counts its mounts.
+    private String why(NodeFact node) {
+        Optional<String> connection =
+                view.connections().at(node.name()).stream().findFirst().map(DownConnections::why);
+        if (connection.isPresent() || view.mounts().isEmpty()) {
+            return connection.orElse("");
+        }
+        int number = node.number();
+        if (number >= run().nodes().size()) {
+            return "";
+        }
+        StatusCounts cells = StatusCounts.ofNode(run(), number);
+        if (node.counts().together() == CellStatus.UNCONFIRMED) {
             cells.unconfirmed();
         }
-        CellStatus standing = cells.together();
+        CellStatus worst = cells.together();
         String all = cells.sentence("board.stage.node");
-        String why =
-                standing == CellStatus.VERIFIED || !standing.begun()
-                        ? all
-                        : IntStream.range(0, view.mounts().size())
-                                .filter(m -> CellStatus.of(run(), m, node) == standing)
-                                .mapToObj(m -> why(m, node) + " " + all)
-                                .findFirst()
-                                .orElse(all);
-        int down = view.damage().at(name);
-        if (down > 0) {
-            BadgeText badge =
-                    new BadgeText(
-                            Messages.text("board.stage.some", down, CellStatus.DOWN.word()),
-                            CellStatus.DOWN.tone(),
-                            why);
-            return new RunBadge(CellStatus.DOWN, badge);
+        if (worst == CellStatus.VERIFIED || !worst.begun()) {
+            return all;
         }
-        String word =
-                cells.all() == 1 && standing == CellStatus.VERIFIED
-                        ? CellBadge.of(run(), 0, node).word()
-                        : cells.words();
-        return new RunBadge(standing, new BadgeText(word, standing.tone(), why));
+        return IntStream.range(0, view.mounts().size())
+                .filter(m -> CellStatus.of(run(), m, number) == worst)
+                .mapToObj(m -> why(m, number) + " " + all)
+                .findFirst()
+                .orElse(all);
     }
 
     private String why(int mount, int node) {

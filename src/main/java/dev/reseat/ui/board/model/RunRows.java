@@ -4,6 +4,7 @@ import dev.reseat.ui.board.content.MountIndex;
 import dev.reseat.ui.board.content.PluginName;
 import dev.reseat.ui.board.content.Range;
 import dev.reseat.ui.state.PlanPlaces;
+import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.StatusCounts;
 import java.util.BitSet;
@@ -17,6 +18,9 @@ final class RunRows {
     private final MountIndex all;
     private final Map<CellStatus, BitSet> rows = new EnumMap<>(CellStatus.class);
 
+    /// The mounts that a stopped run has reloaded on only some of their nodes.
+    private final BitSet unfinished = new BitSet();
+
     /// The number on the board of each mount in a plan; negative if it isn't there.
     record Numbers(MountIndex all, List<Integer> ofMounts) {
         static Numbers of(MountIndex all, PlanPlaces places) {
@@ -26,12 +30,16 @@ final class RunRows {
         }
     }
 
-    RunRows(Numbers numbers, List<CellStatus> mounts) {
+    RunRows(Numbers numbers, RunView view) {
         this.all = numbers.all();
-        for (int m = 0; m < mounts.size(); m++) {
+        for (int m = 0; m < view.mounts().size(); m++) {
             int number = numbers.ofMounts().get(m);
+            CellStatus status = view.mounts().get(m);
             if (number >= 0) {
-                rows.computeIfAbsent(mounts.get(m), _ -> new BitSet()).set(number);
+                rows.computeIfAbsent(status, _ -> new BitSet()).set(number);
+                if (status == CellStatus.NOT_RELOADED && view.run().touched(m)) {
+                    unfinished.set(number);
+                }
             }
         }
     }
@@ -50,11 +58,18 @@ final class RunRows {
     /// Counts the mounts in a range, or only those of one plugin.
     StatusCounts count(Range range, Optional<PluginName> plugin) {
         StatusCounts counts = new StatusCounts();
-        rows.forEach((status, numbers) -> {
-            BitSet some = range.in(numbers);
-            plugin.ifPresent(p -> some.and(range.in(all.of(p))));
-            counts.add(status, some.cardinality());
-        });
+        rows.forEach((status, numbers) ->
+                counts.add(status, some(numbers, range, plugin).cardinality()));
         return counts;
+    }
+
+    boolean anyUnfinished(Range range, Optional<PluginName> plugin) {
+        return !unfinished.isEmpty() && !some(unfinished, range, plugin).isEmpty();
+    }
+
+    private BitSet some(BitSet numbers, Range range, Optional<PluginName> plugin) {
+        BitSet some = range.in(numbers);
+        plugin.ifPresent(p -> some.and(range.in(all.of(p))));
+        return some;
     }
 }

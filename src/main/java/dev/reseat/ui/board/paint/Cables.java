@@ -134,7 +134,7 @@ public record Cables(BoardState board, Columns columns, Highlighting light) {
         }
         boolean lights = light.lights(element, share.plugin());
         BoardColor problem =
-                (element instanceof Element.OfMount
+                (element instanceof Element.OfMount || element.part()
                                 ? element.problem()
                                 : share.trouble().brief().map(BadgeText::tone))
                         .map(BoardCanvas::strong)
@@ -233,7 +233,8 @@ public record Cables(BoardState board, Columns columns, Highlighting light) {
         if (own.filter(element.key()::equals).isPresent()) {
             return element instanceof Element.OfMount;
         }
-        return element.own().size() > 0
+        return !element.part()
+                && element.own().size() > 0
                 && (light.pointed().isEmpty() || light.beside(element))
                 && board.runBadge(element).filter(s -> board.inFront(s.standing())).isPresent();
     }

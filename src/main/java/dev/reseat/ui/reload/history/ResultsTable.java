@@ -9,8 +9,6 @@ import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.table.TableCells;
 import dev.reseat.ui.text.BadgeText;
-import dev.reseat.ui.text.CellBadge;
-import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeNames;
 import dev.reseat.ui.text.Tone;
@@ -182,14 +180,6 @@ public final class ResultsTable extends TableView<Integer> {
             show();
         }
 
-        /// The cells are the record of the run, so they lose their green once the present is worse.
-        private BadgeText badge(RunView view, int mount) {
-            BadgeText cell = CellBadge.of(view.run(), mount, node);
-            return view.worse() && CellStatus.of(view.run(), mount, node).done()
-                    ? new BadgeText(cell.word(), Tone.NEUTRAL, cell.why())
-                    : cell;
-        }
-
         private void show() {
             Integer mount = getItem();
             if (isEmpty() || mount == null) {
@@ -198,7 +188,7 @@ public final class ResultsTable extends TableView<Integer> {
                 setTooltip(null);
                 return;
             }
-            BadgeText text = badge(run.get(), mount);
+            BadgeText text = run.get().cell(mount, node);
             if (text.equals(shown) && getGraphic() != null) {
                 return;
             }

@@ -13,6 +13,7 @@ import dev.reseat.reload.state.StepState;
 import dev.reseat.ui.reload.model.RunSituation;
 import dev.reseat.ui.reload.model.RunSummary;
 import dev.reseat.ui.reload.plan.MountList.Item;
+import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.CellBadge;
 import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.Messages;
@@ -26,6 +27,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -87,6 +89,12 @@ final class RunRows {
                     ReloadPlan.starts(
                             now.run().plan().choice(), now.run().plan().mounts().get(mount));
             return new Item(path, runs.label(), Tone.NEUTRAL);
+        }
+        Optional<BadgeText> connections = now.view().connectionsDown(mount);
+        if (connections.isPresent()) {
+            return now.known()
+                    ? new Item(path, connections.get().word(), state.tone())
+                    : new Item(path, CellStatus.FAILED.word(), Tone.NEUTRAL);
         }
         return new Item(
                 path, now.names().shorten(CellBadge.ofMount(now.run(), mount)), state.tone());

@@ -59,7 +59,7 @@ class RunOnBoardTest {
                                         : -1)
                         .boxed()
                         .toList();
-        return new RunRows(new RunRows.Numbers(BoardPicture.NOTHING.all(), numbers), view.mounts());
+        return new RunRows(new RunRows.Numbers(BoardPicture.NOTHING.all(), numbers), view);
     }
 
     private BadgeText mount(int mount) {
@@ -67,11 +67,14 @@ class RunOnBoardTest {
     }
 
     private BadgeText node(int node) {
-        return staged().node(node).badge();
+        return staged().node(node).orElseThrow().badge();
     }
 
     private RunBadge group(int... mounts) {
-        return RunBadge.of(rows(staged().view(), mounts).count(Range.ALL, Optional.empty()));
+        RunRows rows = rows(staged().view(), mounts);
+        return RunBadge.of(
+                rows.count(Range.ALL, Optional.empty()),
+                rows.anyUnfinished(Range.ALL, Optional.empty()));
     }
 
     private void seenEverywhere(int mount) {

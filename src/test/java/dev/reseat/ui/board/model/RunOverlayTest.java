@@ -28,6 +28,7 @@ import dev.reseat.ui.state.DetailsHistory;
 import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.MountFilter;
+import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;
@@ -142,6 +143,22 @@ class RunOverlayTest {
         Element node = element(board, "bao-1");
         assertEquals(Optional.of("v0.9.2 ✓"), word(board, "auth/corp/", Optional.of(node)));
         assertEquals(Optional.of("reloading"), word(board, "auth/corp-ci/", Optional.of(node)));
+    }
+
+    @Test
+    void aMountKeepsItsWarningUnlessEveryNodeHasConfirmedTheReviewedBuild() {
+        BoardState board = corp();
+        runs.sent(0).done(0);
+        for (int node = 0; node < 5; node++) {
+            runs.seen(place("auth/corp/"), node, SampleCluster.CORP_NEW);
+            runs.seen(place("auth/corp-partners/"), node, Example.build("v7.0.0"));
+            runs.givenUp(place("auth/corp-partners/"), node, "15 s late");
+        }
+        runs.closed();
+
+        assertEquals(Optional.of("unconfirmed"), word(board, "auth/corp-partners/"));
+        assertEquals(Optional.empty(), element(board, "auth/corp/").problem());
+        assertEquals(Optional.of(Tone.ATTENTION), element(board, "auth/corp-partners/").problem());
     }
 
     private static List<Double> tops(BoardState board) {
