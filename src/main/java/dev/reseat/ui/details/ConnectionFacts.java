@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The database connections of the shown item.
@@ -36,17 +37,19 @@ import java.util.stream.Stream;
 /// @param since when the oldest connection was read, if it is cached from an earlier read
 /// @param pins decide what the connections of a plugin start
 /// @param failed a move of the plugin begins with these connections
+/// @param standing the connections whose failure stands
 record ConnectionFacts(
         boolean relevant,
         List<DatabaseConnection> connections,
         List<String> said,
         Optional<Instant> since,
         List<Catalog.Pin> pins,
-        List<FailedReload> failed) {
+        List<FailedReload> failed,
+        Set<DatabaseConnection> standing) {
     private static final Duration NOTICEABLE = Duration.ofSeconds(3);
     static final ConnectionFacts NONE =
             new ConnectionFacts(
-                    false, List.of(), List.of(), Optional.empty(), List.of(), List.of());
+                    false, List.of(), List.of(), Optional.empty(), List.of(), List.of(), Set.of());
 
     static ConnectionFacts ofEngine(Assessment now, MountPath engine) {
         ClusterSnapshot snapshot = now.snapshot();
@@ -66,7 +69,16 @@ record ConnectionFacts(
                 List.copyOf(said),
                 since(snapshot.databases(), Stream.of(engine)),
                 List.of(),
-                List.of());
+                List.of(),
+                standing(now, databases.of(engine)));
+    }
+
+    private static Set<DatabaseConnection> standing(Assessment now, List<DatabaseConnection> all) {
+        return all.stream().filter(c -> now.failureOf(c).isPresent()).collect(Collectors.toSet());
+    }
+
+    boolean hasFailed(DatabaseConnection connection) {
+        return standing.contains(connection);
     }
 
     private static Optional<String> unseen(Assessment now, Predicate<DatabaseConnection> shown) {
@@ -100,7 +112,8 @@ record ConnectionFacts(
                         snapshot.databases(),
                         databases.connections().stream().map(DatabaseConnection::engine)),
                 snapshot.catalog().known().map(Catalog::pins).orElse(List.of()),
-                now.failedConnections());
+                now.failedConnections(),
+                standing(now, databases.using(plugin)));
     }
 
     private static List<String> said(
@@ -177,7 +190,7 @@ record ConnectionFacts(
         return pin.get().equals(version) ? "details.connections.reset" : "details.connections.pin";
     }
 
-    private static Fact row(Panel panel, DatabaseConnection c, boolean ofEngine) {
+    private Fact row(Panel panel, DatabaseConnection c, boolean ofEngine) {
         String name = ofEngine ? c.name() : c.label();
         String id = "details-open-" + c.label();
         Fact row = new Fact(id, name, describe(c));
@@ -193,17 +206,22 @@ record ConnectionFacts(
                         name));
     }
 
-    private static String describe(DatabaseConnection c) {
+    private String describe(DatabaseConnection c) {
         if (!c.read()) {
             return Messages.text("details.connections.nameOnly");
         }
-        String running = c.running();
         String asked =
                 c.version().isEmpty()
                         ? Messages.text("details.connections.noVersion")
                         : c.version();
-        return running == null
-                ? Messages.text("details.connections.asks", c.plugin(), asked)
+        String setTo = Messages.text("details.connections.asks", c.plugin(), asked);
+        if (hasFailed(c)) {
+            return Messages.text(
+                    "board.pair", setTo, Messages.text("mounts.state.lastReloadFailed"));
+        }
+        String running = c.running();
+        return running == null || running.isEmpty()
+                ? setTo
                 : Messages.text("details.connections.runs", c.plugin(), asked, running);
     }
 }

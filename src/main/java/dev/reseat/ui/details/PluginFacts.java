@@ -1,5 +1,6 @@
 package dev.reseat.ui.details;
 
+import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
@@ -23,12 +24,15 @@ import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.PluginUsers;
 import dev.reseat.vault.snapshot.PluginUsers.Users;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -78,7 +82,7 @@ record PluginFacts(
                     catalog.flatMap(c -> c.file(row)).orElse(""));
         }
 
-        /// Names the users that the card doesn't list as its mounts.
+        /// Names the users that the card doesn't list as its mounts. The server may not have reported that they run it.
         List<String> unlisted() {
             Set<String> listed =
                     running.stream().map(a -> a.location().fullPath()).collect(toSet());
@@ -254,6 +258,7 @@ record PluginFacts(
                                 .add("sha256-" + number, "plugins.sha256", row.build().sha256())
                                 .all());
         facts.addAll(mounts(panel, id + "-more", version.running()));
+        Map<Evidence, List<String>> byEvidence = row.builtin() ? Map.of() : unlisted(version);
         return Card.framed(id, Tone.NEUTRAL, name)
                 .with(
                         TextLine.muted(about),
@@ -263,7 +268,13 @@ record PluginFacts(
                                         : ""),
                         names(
                                 "details.plugin.running",
-                                row.builtin() ? List.of() : version.unlisted()),
+                                byEvidence.getOrDefault(Evidence.REPORTED, List.of())),
+                        names(
+                                "details.plugin.failed",
+                                byEvidence.getOrDefault(Evidence.FAILED, List.of())),
+                        names(
+                                "details.plugin.inferred",
+                                byEvidence.getOrDefault(Evidence.INFERRED, List.of())),
                         names(
                                 "details.plugin.setTo",
                                 row.builtin() || !users.running().isEmpty()
@@ -282,6 +293,32 @@ record PluginFacts(
                                         : ""))
                 .with(facts)
                 .with(actions.toArray(Action[]::new));
+    }
+
+    /// The reason to count a mount or connection as a user of a version.
+    private enum Evidence {
+        /// The server says that it runs the version.
+        REPORTED,
+        /// It has failed with the version. Vault reports such a connection as running once it is read.
+        FAILED,
+        /// It would start the version, and the server doesn't say what it runs.
+        INFERRED
+    }
+
+    private Map<Evidence, List<String>> unlisted(Version version) {
+        Map<String, Evidence> weaker = new HashMap<>();
+        version.users().mounts().stream()
+                .filter(a -> a.mount().running() == null)
+                .forEach(a -> weaker.put(a.location().fullPath(), Evidence.INFERRED));
+        for (DatabaseConnection c : connections.connections()) {
+            if (connections.hasFailed(c)) {
+                weaker.put(c.label(), Evidence.FAILED);
+            } else if (!c.reportsVersion()) {
+                weaker.put(c.label(), Evidence.INFERRED);
+            }
+        }
+        return version.unlisted().stream()
+                .collect(groupingBy(name -> weaker.getOrDefault(name, Evidence.REPORTED)));
     }
 
     private static TextLine possibleUsers(Users users) {

@@ -55,7 +55,7 @@ public record DatabaseConnection(
         return engine + BELOW + name;
     }
 
-    boolean reportsVersion() {
+    public boolean reportsVersion() {
         return running != null && !running.isEmpty();
     }
 

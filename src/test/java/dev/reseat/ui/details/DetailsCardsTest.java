@@ -20,14 +20,18 @@ import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.FailedReloads;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeReport;
 import dev.reseat.vault.snapshot.NodeReports;
@@ -374,6 +378,64 @@ class DetailsCardsTest extends DetailsSetup {
                         + Databases.unseenBuild(SampleCluster.full().traits())
                         + ".\ndb-ledger/ › oracle-main: oracle-db, set to v0.11.0",
                 card(cards(SampleCluster.full(), oracle), "details-connections"));
+    }
+
+    @Test
+    void aPluginCallsAConnectionRunningOnlyIfTheServerReportsItAndNoFailureStands() {
+        MountPath engine = new MountPath("db-ledger/");
+        List<DatabaseConnection> all =
+                List.of(
+                        new DatabaseConnection(engine, "broken", "oracle-db", "v0.11.0", "v0.11.0"),
+                        new DatabaseConnection(engine, "closed", "oracle-db", "v0.11.0", ""),
+                        new DatabaseConnection(engine, "good", "oracle-db", "v0.11.0", "v0.11.0"),
+                        new DatabaseConnection(engine, "untold", "oracle-db", "v0.11.0", null));
+        ClusterSnapshot snapshot =
+                SampleCluster.full()
+                        .withDatabases(Example.known(new Databases(all, List.of(), false)));
+        FailedReload failure =
+                new FailedReload(
+                        new MountLocation(snapshot.namespace(), engine),
+                        "broken",
+                        "",
+                        "oracle-db",
+                        new FailedReload.At("bao-0", SampleCluster.ADDRESS, false),
+                        new PluginBuild("v0.11.0", ""),
+                        Set.of(),
+                        FailedReload.Sign.NAMED,
+                        SampleCluster.READ,
+                        "Login refused.",
+                        "Login refused.",
+                        "run-1",
+                        false,
+                        0);
+        List<Card> cards =
+                new DetailsInput(
+                                new DetailsTarget.OfPlugin(PluginType.DATABASE, "oracle-db"),
+                                Assessment.of(snapshot)
+                                        .with(FailedReloads.NONE.withNewer(List.of(failure))),
+                                NodeReports.NONE,
+                                Optional.empty(),
+                                (_, _) -> List.of(),
+                                SampleCluster.READ)
+                        .content()
+                        .cards(panel);
+
+        assertEquals(
+                List.of(
+                        "Running it: db-ledger/ › good.",
+                        "Failed with it: db-ledger/ › broken.",
+                        "Set to use it: db-ledger/ › closed, db-ledger/ › untold."),
+                card(cards, "details-version-0").lines().filter(l -> l.contains("›")).toList());
+        assertEquals(
+                List.of(
+                        "db-ledger/ › broken: oracle-db, set to v0.11.0 · last reload failed",
+                        "db-ledger/ › closed: oracle-db, set to v0.11.0",
+                        "db-ledger/ › good: oracle-db, set to v0.11.0, runs v0.11.0",
+                        "db-ledger/ › untold: oracle-db, set to v0.11.0"),
+                card(cards, "details-connections")
+                        .lines()
+                        .filter(l -> l.startsWith("db-"))
+                        .toList());
     }
 
     @Test
