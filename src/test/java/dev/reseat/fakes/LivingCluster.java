@@ -17,6 +17,7 @@ import dev.reseat.vault.answer.ReloadStatus.Report;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.EntrySource;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
@@ -105,6 +106,7 @@ public final class LivingCluster extends PartialCluster {
     private int silentProbes;
     private boolean writing;
     private boolean showsPrograms;
+    private boolean showsSources;
     private boolean electing;
     private boolean ownErrors;
     private boolean unprobed;
@@ -164,6 +166,11 @@ public final class LivingCluster extends PartialCluster {
     /// Lets the token read catalog entries, so that each node answers questions about its programs.
     public synchronized void showPrograms() {
         showsPrograms = true;
+    }
+
+    /// Lets the catalog tell that no configuration declares its entries, so that they can be removed.
+    public synchronized void showSources() {
+        showsSources = true;
     }
 
     /// Lets a plugin that fails to initialize say so. Otherwise each failure reads like a wrong file.
@@ -563,6 +570,11 @@ public final class LivingCluster extends PartialCluster {
                                                                             Plugin::name)),
                                                     Set.of())));
         }
+        if (showsSources) {
+            Map<Plugin, EntrySource> sources =
+                    catalog.stream().collect(Collectors.toMap(row -> row, _ -> EntrySource.API));
+            read = read.withCatalog(read.catalog().map(c -> c.withSources(sources)));
+        }
         if (electing) {
             read = read.withNodes(new Part.Unreadable<>(Example.refused()));
         }
@@ -947,6 +959,12 @@ public final class LivingCluster extends PartialCluster {
     @Override
     public synchronized Part<ReloadStatus> readStatus(String reloadId) {
         return Example.known(new ReloadStatus(reports));
+    }
+
+    @Override
+    public synchronized Part<Catalog> readVersions(
+            NodeAddress node, PluginType type, String plugin, String version) {
+        return snapshot().catalog();
     }
 
     /// Only OpenBao from 2.7 tells that a program is missing.

@@ -1,0 +1,418 @@
+package dev.reseat.ui.reload.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.FakeServices;
+import dev.reseat.fakes.Plans;
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.Verdict;
+import dev.reseat.reload.adviser.NextSteps;
+import dev.reseat.reload.state.CellState;
+import dev.reseat.reload.state.ConnectionResults;
+import dev.reseat.reload.state.ConnectionResults.AtNode;
+import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.Progress;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.ui.board.Boards;
+import dev.reseat.ui.board.content.Element;
+import dev.reseat.ui.board.model.BoardColumn;
+import dev.reseat.ui.board.model.BoardState;
+import dev.reseat.ui.board.model.RunBadge;
+import dev.reseat.ui.mounts.MountRow;
+import dev.reseat.ui.mounts.MountsModel;
+import dev.reseat.ui.reload.model.RunSituation;
+import dev.reseat.ui.reload.plan.MountList.Item;
+import dev.reseat.ui.reload.run.PlayedRun.Outcome;
+import dev.reseat.ui.reload.run.PlayedRun.Target;
+import dev.reseat.ui.state.CurrentSnapshot;
+import dev.reseat.ui.state.DetailsHistory;
+import dev.reseat.ui.state.RunView;
+import dev.reseat.ui.table.TableData;
+import dev.reseat.ui.text.BadgeText;
+import dev.reseat.ui.text.NodeFact;
+import dev.reseat.ui.text.Tone;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.traits.ServerTraits;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// Plays every kind of target with every kind of outcome, and asks board, panel and tables after each event. Nothing is green
+/// without evidence, nothing green contradicts the verdict, and a node's card agrees with its bar.
+class EveryRunOnScreenTest {
+    private static final List<ServerTraits> SERVERS =
+            List.of(Example.VAULT_1_20, Example.ENTERPRISE, Example.BAO_2_6, Example.BAO_2_7);
+    private static final Set<Tone> GREEN = EnumSet.of(Tone.SUCCESS, Tone.SUCCESS_OUTLINE);
+
+    /// The first state that breaks each law.
+    private final Map<String, String> broken = new TreeMap<>();
+
+    @ParameterizedTest
+    @EnumSource
+    void everyStateIsShownTruly(Target target) throws Exception {
+        Set<Verdict.Word> verdicts = EnumSet.noneOf(Verdict.Word.class);
+        for (ServerTraits server : SERVERS) {
+            int requests = PlayedRun.of(server, target, Outcome.GOOD, 0).ended().steps().size();
+            for (Outcome outcome : Outcome.values()) {
+                for (int request = 1; request <= (outcome.ofRequest() ? requests : 1); request++) {
+                    PlayedRun played = PlayedRun.of(server, target, outcome, request);
+                    new Window("%s, %s at request %d".formatted(server.label(), outcome, request))
+                            .watch(played);
+                    verdicts.add(played.ended().verdict().orElseThrow().word());
+                }
+            }
+        }
+        assertEquals(Map.of(), broken);
+        assertTrue(verdicts.contains(Verdict.Word.REFUSED), verdicts::toString);
+        assertTrue(
+                verdicts.contains(Verdict.Word.VERIFIED)
+                        || verdicts.contains(Verdict.Word.ACCEPTED),
+                verdicts::toString);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ENGINE", "PINNED_CONNECTIONS"})
+    void aConnectionThatIsDownIsMarkedUntilItsFailureEnds(Target target) throws Exception {
+        PlayedRun played = PlayedRun.of(Example.VAULT_1_20, target, Outcome.NO_FILE_ON_ACTIVE, 1);
+        Window window = new Window(target.name());
+        window.read(played.before());
+        window.show(played.ended());
+        assertEquals(
+                List.of("1 down", "down", "1 down"), window.words("db/", "db/ › main", "bao-0"));
+
+        window.read(played.after());
+        window.done();
+        assertEquals(
+                List.of("1 connection failed", "last reload failed", "1 connection failed"),
+                window.words("db/", "db/ › main", "bao-0"));
+        assertEquals(
+                List.of("v1.0.0", "reachable · 2.7.2"), window.words("db/ › reports", "bao-1"));
+
+        List<Node> handedOver =
+                List.of(
+                        Example.node("bao-0", NodeRole.STANDBY),
+                        Example.node("bao-1", NodeRole.ACTIVE));
+        ClusterSnapshot later = played.after().snapshot().withNodes(Example.known(handedOver));
+        window.read(Assessment.of(later).with(played.after().failures()));
+        assertEquals(
+                List.of("last reload failed", "reachable · 2.7.2"),
+                window.words("db/ › main", "bao-0"));
+
+        window.read(played.after().withoutHistory());
+        assertTrue(window.elements(Element::part).allMatch(e -> e.problem().isEmpty()));
+        assertEquals("", window.stateInTable("db/ › main"));
+        assertEquals(List.of("reachable · 2.7.2"), window.words("bao-0"));
+    }
+
+    @Test
+    void aPluginIsUnfinishedIfItsFirstMountWasReloadedOnOneNode() throws Exception {
+        PlayedRun played =
+                PlayedRun.of(Example.BAO_2_7, Target.MOVE_NODE_BY_NODE, Outcome.STOPPED, 2);
+        Window window = new Window("stopped");
+        window.read(played.before());
+        window.show(played.ended());
+
+        assertEquals(
+                List.of("unfinished", "1 of 3 done", "not reloaded"),
+                window.words("docs", "docs-0/", "docs-1/"));
+    }
+
+    /// The models of one window, without a toolkit.
+    private final class Window {
+        private final String story;
+        private final CurrentSnapshot snapshots = new CurrentSnapshot(Boards.HERE);
+        private final MountsModel table =
+                new MountsModel(snapshots, FakeServices.of(Boards.HERE, Clock.systemUTC()));
+        private final BoardState board =
+                Boards.of(
+                        Plans.snapshot(Example.BAO_2_7, List.of()),
+                        new DetailsHistory(),
+                        snapshots);
+        private String moment = "";
+
+        Window(String story) {
+            this.story = story;
+        }
+
+        void read(Assessment cluster) {
+            snapshots.clear();
+            snapshots.recallWith(_ -> cluster.failures());
+            snapshots.publish(cluster.snapshot());
+        }
+
+        RunView show(ReloadRun run) {
+            RunView view = RunView.of(new Progress(run, ""), List.of());
+            board.model().runProperty().set(Optional.of(view));
+            return view;
+        }
+
+        void done() {
+            board.model().runProperty().set(Optional.empty());
+        }
+
+        void watch(PlayedRun played) {
+            read(played.before());
+            for (ReloadRun run : played.states()) {
+                moment = "event " + run.last();
+                check(show(run));
+                warningsStayWithoutEvidence(run, played.before());
+            }
+            moment = "after the next reading";
+            read(played.after());
+            check(show(played.ended()));
+            moment = "after Done";
+            done();
+            List<String> standing =
+                    played.after().failures().standing().stream()
+                            .filter(FailedReload::ofConnection)
+                            .map(f -> f.subject(Namespace.ROOT))
+                            .toList();
+            connectionsAreMarked(standing);
+        }
+
+        private void check(RunView view) {
+            ReloadRun run = view.run();
+            List<NodeFact> bars = NodeFact.of(run, view.damage(), view.places().mounts(), true);
+            elements(Element.OfNode.class::isInstance).forEach(card -> node(run, card, bars));
+            RunSituation page =
+                    new RunSituation(
+                            view,
+                            false,
+                            true,
+                            true,
+                            false,
+                            Optional.empty(),
+                            NextSteps.NONE,
+                            List.of());
+            List<Item> rows = RunRows.of(page);
+            IntStream.range(0, run.plan().mounts().size()).forEach(m -> mount(view, m, rows));
+            elements(Element.OfPlugin.class::isInstance).forEach(card -> plugin(run, card));
+            connectionsAreMarked(down(run).map(c -> c.result().connection().toString()).toList());
+            run.verdict().ifPresent(verdict -> verdict(view, verdict));
+        }
+
+        private void node(ReloadRun run, Element card, List<NodeFact> bars) {
+            String name = card.label();
+            Optional<BadgeText> shown = board.runBadge(card).map(RunBadge::badge);
+            int node = run.nodes().stream().map(PlannedNode::name).toList().indexOf(name);
+            boolean evidence =
+                    node >= 0
+                            && !run.plan().mounts().isEmpty()
+                            && IntStream.range(0, run.plan().mounts().size())
+                                    .allMatch(m -> works(run, m, node))
+                            && Damage.of(run).at(name) == 0
+                            && down(run).noneMatch(c -> c.node().equals(name));
+            holds("a green node has evidence", evidence || !green(card), name);
+            holds(
+                    "a node counts its connections",
+                    down(run).noneMatch(c -> c.node().equals(name)) || red(shown),
+                    name);
+            for (NodeFact bar : bars) {
+                if (bar.name().equals(name) && !run.plan().mounts().isEmpty()) {
+                    holds(
+                            "card and bar agree",
+                            shown.filter(b -> b.tone() == bar.tone() && sameWord(b, bar))
+                                    .isPresent(),
+                            shown + " beside " + bar.word());
+                }
+            }
+        }
+
+        /// A card has room to name the new version, and to say that it reloads.
+        private static boolean sameWord(BadgeText card, NodeFact bar) {
+            return card.word().contains(bar.word())
+                    || (card.word().endsWith("✓") && bar.word().equals("verified"));
+        }
+
+        private void mount(RunView view, int mount, List<Item> rows) {
+            ReloadRun run = view.run();
+            String path = run.plan().mounts().get(mount).path().value();
+            Element card = element(path);
+            boolean evidence = works(run, mount);
+            holds("a green mount has evidence", evidence || !green(card), path);
+            holds(
+                    "a green cable has evidence",
+                    evidence
+                            || board.standing(card, card.plugin().orElseThrow())
+                                    .filter(s -> GREEN.contains(s.tone()))
+                                    .isEmpty(),
+                    path);
+            holds(
+                    "a green row has evidence",
+                    evidence
+                            || rows.stream()
+                                    .noneMatch(
+                                            r -> r.path().equals(path) && GREEN.contains(r.tone())),
+                    path);
+            for (int node = 0; node < run.nodes().size(); node++) {
+                boolean green = GREEN.contains(view.cell(mount, node).tone());
+                holds("a green result has evidence", works(run, mount, node) || !green, path);
+                Optional<RunBadge> hovered =
+                        board.cell(card, element(run.nodes().get(node).name()));
+                holds(
+                        "the board and Results agree",
+                        hovered.stream().allMatch(b -> GREEN.contains(b.badge().tone()) == green),
+                        path);
+            }
+        }
+
+        private void plugin(ReloadRun run, Element card) {
+            List<Integer> mounts =
+                    IntStream.range(0, run.plan().mounts().size())
+                            .filter(m -> run.plan().mounts().get(m).plugin().equals(card.label()))
+                            .boxed()
+                            .toList();
+            boolean evidence = !mounts.isEmpty() && mounts.stream().allMatch(m -> works(run, m));
+            holds("a green plugin has evidence", evidence || !green(card), card.label());
+            holds(
+                    "a plugin that isn't reloaded is untouched",
+                    !word(card).equals("not reloaded") || mounts.stream().noneMatch(run::touched),
+                    card.label());
+        }
+
+        private void connectionsAreMarked(List<String> down) {
+            elements(Element::part)
+                    .forEach(card -> {
+                        boolean expected = down.contains(card.label());
+                        holds(
+                                "only a connection that is down has a red card",
+                                red(board.status(card).badge()) == expected,
+                                card.label());
+                        holds(
+                                "only a connection that is down has a state in Mounts",
+                                stateInTable(card.label()).isEmpty() != expected,
+                                card.label());
+                    });
+            if (!down.isEmpty()) {
+                holds(
+                        "an engine counts its connections",
+                        red(board.status(element("db/")).badge()),
+                        "");
+                holds("an engine warns in Mounts", !stateInTable("db/").isEmpty(), "");
+            }
+        }
+
+        private void verdict(RunView view, Verdict verdict) {
+            ReloadRun run = view.run();
+            List<Element> cards = new ArrayList<>();
+            run.plan().mounts().forEach(m -> cards.add(element(m.path().value())));
+            if (!cards.isEmpty()) {
+                run.nodes().forEach(n -> cards.add(element(n.name())));
+            }
+            long green = cards.stream().filter(this::green).count();
+            if (GREEN.contains(view.badge().tone())) {
+                holds("a good run keeps its green", green == cards.size(), verdict.sentence());
+            }
+            if (verdict.word() == Verdict.Word.REFUSED || verdict.word() == Verdict.Word.FAILED) {
+                holds("a refused or failed run has no green", green == 0, verdict.sentence());
+            }
+            // After a lost answer, each node may still show the new build. The verdict says so too.
+            if (verdict.word() == Verdict.Word.PARTIAL) {
+                holds(
+                        "a partial run isn't all green",
+                        cards.isEmpty() || green < cards.size(),
+                        verdict.sentence());
+            }
+        }
+
+        private void warningsStayWithoutEvidence(ReloadRun run, Assessment before) {
+            for (int m = 0; m < run.plan().mounts().size(); m++) {
+                MountPath path = run.plan().mounts().get(m).path();
+                boolean warned = before.mount(path).orElseThrow().needsAttention();
+                holds(
+                        "Mounts drops a warning only for evidence",
+                        !warned || works(run, m) || !stateInTable(path.value()).isEmpty(),
+                        path.value());
+            }
+        }
+
+        private static Stream<AtNode> down(ReloadRun run) {
+            return ConnectionResults.of(run).down().stream();
+        }
+
+        private static boolean works(ReloadRun run, int mount) {
+            MountPath path = run.plan().mounts().get(mount).path();
+            return IntStream.range(0, run.nodes().size()).allMatch(n -> works(run, mount, n))
+                    && down(run).noneMatch(c -> c.result().connection().engine().equals(path));
+        }
+
+        private static boolean works(ReloadRun run, int mount, int node) {
+            CellState state = run.cells().at(mount, node).state();
+            MountPath path = run.plan().mounts().get(mount).path();
+            String name = run.nodes().get(node).name();
+            return (state instanceof CellState.Verified || state instanceof CellState.Unverified)
+                    && (run.verdict().isEmpty()
+                            || run.confirmed(new ReloadEvent.CellRef(mount, node)))
+                    && down(run)
+                            .filter(c -> c.node().equals(name))
+                            .noneMatch(c -> c.result().connection().engine().equals(path));
+        }
+
+        private void holds(String law, boolean holds, String about) {
+            if (!holds) {
+                broken.putIfAbsent(law, "%s, %s: %s%n".formatted(story, moment, about));
+            }
+        }
+
+        private boolean green(Element card) {
+            return board.status(card)
+                    .run()
+                    .filter(r -> GREEN.contains(r.badge().tone()))
+                    .isPresent();
+        }
+
+        private static boolean red(Optional<BadgeText> badge) {
+            return badge.filter(b -> b.tone() == Tone.DANGER || b.tone() == Tone.DANGER_OUTLINE)
+                    .isPresent();
+        }
+
+        Stream<Element> elements(Predicate<Element> wanted) {
+            return board.scrolled().plan().lanes().stream()
+                    .flatMap(BoardColumn::slots)
+                    .map(BoardColumn.Slot::element)
+                    .filter(wanted);
+        }
+
+        private Element element(String label) {
+            return elements(e -> e.label().equals(label)).findFirst().orElseThrow();
+        }
+
+        private String word(Element card) {
+            String health = card instanceof Element.OfNode node ? node.card().detail() : "";
+            return board.status(card).badge().map(BadgeText::word).orElse(health);
+        }
+
+        List<String> words(String... labels) {
+            return Stream.of(labels).map(label -> word(element(label))).toList();
+        }
+
+        String stateInTable(String path) {
+            TableData<MountRow> data = table.table().data();
+            return data.all().stream()
+                    .filter(row -> data.column("path").text().apply(row).equals(path))
+                    .map(data.column("state").text())
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+}
