@@ -2,6 +2,7 @@ package dev.reseat.ui.board.content;
 
 import dev.reseat.ui.state.OtherNamespace;
 import dev.reseat.ui.text.BadgeText;
+import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountBadge;
 import dev.reseat.ui.text.MountTrouble;
@@ -157,8 +158,15 @@ public record BoardMount(
                 || assessed.state() instanceof MountState.CannotSave;
     }
 
+    boolean hasFailedConnection() {
+        return connections.stream().anyMatch(BoardConnection::failed);
+    }
+
     /// Returns the state without nodes and build, or the build of a mount that is in order.
     String briefBadge() {
+        if (hasFailedConnection() && badge != null && badge.tone() != Tone.DANGER) {
+            return CellStatus.FAILED.word();
+        }
         PluginBuild running = assessed.mount().running();
         return assessed.state() instanceof MountState.InOrder && running != null
                 ? running.label()

@@ -49,7 +49,7 @@ final class RunRows {
         return rows.getOrDefault(status, new BitSet());
     }
 
-    /// Returns true if a mount has gone down since its reload.
+    /// Returns true if a mount has gone down since its reload, or if that hasn't mended one of its connections.
     boolean anyDoneIsDown() {
         return rows.entrySet().stream()
                 .anyMatch(e -> e.getKey().done() && all.anyDown(e.getValue()));

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeServices;
+import dev.reseat.fakes.LivingCluster;
 import dev.reseat.fakes.Plans;
+import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.Verdict;
@@ -124,6 +126,35 @@ class EveryRunOnScreenTest {
         assertEquals(List.of("reachable · 2.7.2"), window.words("bao-0"));
     }
 
+    /// That its plugin starts doesn't end the failure of a connection.
+    @Test
+    void anEngineIsNotGreenAfterACheckWhileTheFailureOfItsConnectionStands() throws Exception {
+        PlayedRun played =
+                PlayedRun.of(Example.VAULT_1_20, Target.ENGINE, Outcome.NO_FILE_ON_ACTIVE, 1);
+        ReloadRun run = played.ended();
+        ConnectionResult starts =
+                ConnectionResults.of(run)
+                        .down()
+                        .getFirst()
+                        .result()
+                        .as(ConnectionResult.State.STARTS, "");
+        ReloadEvent check =
+                new ReloadEvent.ConnectionsChecked(
+                        run.last() + 1,
+                        run.endedAt().orElseThrow().plusSeconds(1),
+                        LivingCluster.ENGINE,
+                        "bao-0",
+                        List.of(starts),
+                        "");
+        Window window = new Window("checked again");
+        window.read(played.after());
+        window.show(run.after(check));
+
+        assertEquals(
+                List.of("1 connection failed", "last reload failed", "1 connection failed"),
+                window.words("db/", "db/ › main", "bao-0"));
+    }
+
     @Test
     void aPluginIsUnfinishedIfItsFirstMountWasReloadedOnOneNode() throws Exception {
         PlayedRun played =
@@ -175,19 +206,26 @@ class EveryRunOnScreenTest {
             for (ReloadRun run : played.states()) {
                 moment = "event " + run.last();
                 check(show(run));
+                List<String> down = labels(run);
+                connectionsAreMarked(down, down);
                 warningsStayWithoutEvidence(run, played.before());
             }
-            moment = "after the next reading";
-            read(played.after());
-            check(show(played.ended()));
-            moment = "after Done";
-            done();
             List<String> standing =
                     played.after().failures().standing().stream()
                             .filter(FailedReload::ofConnection)
                             .map(f -> f.subject(Namespace.ROOT))
                             .toList();
-            connectionsAreMarked(standing);
+            moment = "after the next reading";
+            read(played.after());
+            check(show(played.ended()));
+            connectionsAreMarked(labels(played.ended()), standing);
+            moment = "after Done";
+            done();
+            connectionsAreMarked(standing, standing);
+        }
+
+        private static List<String> labels(ReloadRun run) {
+            return down(run).map(c -> c.result().connection().toString()).toList();
         }
 
         private void check(RunView view) {
@@ -207,7 +245,6 @@ class EveryRunOnScreenTest {
             List<Item> rows = RunRows.of(page);
             IntStream.range(0, run.plan().mounts().size()).forEach(m -> mount(view, m, rows));
             elements(Element.OfPlugin.class::isInstance).forEach(card -> plugin(run, card));
-            connectionsAreMarked(down(run).map(c -> c.result().connection().toString()).toList());
             run.verdict().ifPresent(verdict -> verdict(view, verdict));
         }
 
@@ -290,26 +327,26 @@ class EveryRunOnScreenTest {
                     card.label());
         }
 
-        private void connectionsAreMarked(List<String> down) {
-            elements(Element::part)
-                    .forEach(card -> {
-                        boolean expected = down.contains(card.label());
-                        holds(
-                                "only a connection that is down has a red card",
-                                red(board.status(card).badge()) == expected,
-                                card.label());
-                        holds(
-                                "only a connection that is down has a state in Mounts",
-                                stateInTable(card.label()).isEmpty() != expected,
-                                card.label());
-                    });
-            if (!down.isEmpty()) {
+        /// The board shows the run until *Done*, and the table shows the newest reading.
+        private void connectionsAreMarked(List<String> onBoard, List<String> inTable) {
+            for (Element card : elements(Element::part).toList()) {
                 holds(
-                        "an engine counts its connections",
-                        red(board.status(element("db/")).badge()),
-                        "");
-                holds("an engine warns in Mounts", !stateInTable("db/").isEmpty(), "");
+                        "only a connection that is down has a red card",
+                        red(board.status(card).badge()) == onBoard.contains(card.label()),
+                        card.label());
+                holds(
+                        "only a connection that is down has a state in Mounts",
+                        stateInTable(card.label()).isEmpty() != inTable.contains(card.label()),
+                        card.label());
             }
+            holds(
+                    "an engine counts its connections",
+                    onBoard.isEmpty() || red(board.status(element("db/")).badge()),
+                    "");
+            holds(
+                    "an engine warns in Mounts",
+                    inTable.isEmpty() || !stateInTable("db/").isEmpty(),
+                    "");
         }
 
         private void verdict(RunView view, Verdict verdict) {

@@ -22,13 +22,16 @@ import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.session.ChoiceBuilder;
 import dev.reseat.session.Session;
 import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.traits.ServerTraits;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -118,7 +121,16 @@ record PlayedRun(Assessment before, List<ReloadRun> states, Assessment after) {
 
         clock.set(Duration.ofMinutes(1));
         Assessment after = session(cluster, clock, List.of(states.getLast())).read();
-        return new PlayedRun(before, List.copyOf(states), after);
+        return new PlayedRun(before, List.copyOf(states), dated(after, clock.now()));
+    }
+
+    /// The fake gives every list of mounts the same time, at which the window would take it for older than the run.
+    private static Assessment dated(Assessment read, Instant at) {
+        ClusterSnapshot s = read.snapshot();
+        ClusterSnapshot later =
+                s.withSecrets(new Part.Known<>(s.secrets().known().orElseThrow(), at))
+                        .withAuths(new Part.Known<>(s.auths().known().orElseThrow(), at));
+        return Assessment.of(later).with(read.failures());
     }
 
     private static LivingCluster cluster(ServerTraits traits, Target target, FakeClock clock) {
