@@ -11,7 +11,7 @@ import java.util.Optional;
 /// @param cure the cause and its remedy, as sentences; empty if the error is unknown
 /// @param rest what else the run has changed or left, as sentences; may be empty
 public record FailedChange(String outcome, String error, String cure, String rest) {
-    /// Empty before the verdict, for any other end, and if a connection is down.
+    /// Empty before the verdict, for any other end, and if a connection was down at the end.
     public static Optional<FailedChange> of(ReloadRun run) {
         if (run.verdict().isEmpty() || !run.plan().changesSettings()) {
             return Optional.empty();

@@ -81,7 +81,7 @@ final class VerdictWithoutCells {
 
     /// See [FailedChange#of].
     Optional<FailedChange> failedChange() {
-        if (sent().isEmpty() || !ConnectionResults.of(run).down().isEmpty()) {
+        if (sent().isEmpty() || !ConnectionResults.atEnd(run).down().isEmpty()) {
             return Optional.empty();
         }
         Answer answer = run.answer(sent().getLast().number()).orElse(null);

@@ -36,6 +36,7 @@ import dev.reseat.ui.table.TableData;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.NodeFact;
 import dev.reseat.ui.text.Tone;
+import dev.reseat.ui.text.VerdictBadge;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
@@ -131,7 +132,32 @@ class EveryRunOnScreenTest {
     void anEngineIsNotGreenAfterACheckWhileTheFailureOfItsConnectionStands() throws Exception {
         PlayedRun played =
                 PlayedRun.of(Example.VAULT_1_20, Target.ENGINE, Outcome.NO_FILE_ON_ACTIVE, 1);
-        ReloadRun run = played.ended();
+        Window window = new Window("checked again");
+        window.read(played.after());
+        window.show(startsAgain(played.ended()));
+
+        assertEquals(
+                List.of("1 connection failed", "last reload failed", "1 connection failed"),
+                window.words("db/", "db/ › main", "bao-0"));
+    }
+
+    @Test
+    void aConnectionThatWasDownAfterItsMoveIsNeverSaidToHaveKeptItsVersion() throws Exception {
+        ReloadRun run =
+                PlayedRun.of(
+                                Example.VAULT_1_20,
+                                Target.PINNED_CONNECTIONS,
+                                Outcome.NO_FILE_ON_ACTIVE,
+                                1)
+                        .ended();
+
+        assertEquals(
+                "The connection db/ › main is down on bao-0",
+                VerdictBadge.atEnd(startsAgain(run), Optional.empty()));
+    }
+
+    /// Adds a later check, which finds that the plugin of a connection that was down starts.
+    private static ReloadRun startsAgain(ReloadRun run) {
         ConnectionResult starts =
                 ConnectionResults.of(run)
                         .down()
@@ -146,13 +172,7 @@ class EveryRunOnScreenTest {
                         "bao-0",
                         List.of(starts),
                         "");
-        Window window = new Window("checked again");
-        window.read(played.after());
-        window.show(run.after(check));
-
-        assertEquals(
-                List.of("1 connection failed", "last reload failed", "1 connection failed"),
-                window.words("db/", "db/ › main", "bao-0"));
+        return run.after(check);
     }
 
     @Test
