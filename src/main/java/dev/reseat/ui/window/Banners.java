@@ -296,7 +296,7 @@ final class Banners {
         Tone tone = VerdictBadge.of(run, PlainSuccess.of(run)).tone();
         Clock clock = model.services().clock();
         String begun = RunSummary.minute(plan.origin().madeAt(), clock.instant(), clock.getZone());
-        List<String> end = new UnseenEnd(run, begun).sentences();
+        List<String> end = new UnseenEnd(run, begun).sentences(connection.isPresent());
         String advice = whatNext(plan, connection.filter(c -> c.reaches(plan)).isPresent());
         Card card =
                 Card.banner(LEFT, tone, end.getFirst())

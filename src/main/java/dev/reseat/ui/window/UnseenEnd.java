@@ -10,6 +10,7 @@ import dev.reseat.reload.state.StepState;
 import dev.reseat.reload.verdict.PlainSuccess;
 import dev.reseat.text.Plurals;
 import dev.reseat.ui.reload.plan.PlanSummary;
+import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.VerdictBadge;
 import dev.reseat.vault.answer.Answer;
@@ -23,7 +24,9 @@ import java.util.stream.Stream;
 /// @param begun the time at which it began, for the user
 record UnseenEnd(ReloadRun run, String begun) {
     /// Returns two texts: how the run ended, and how things stand.
-    List<String> sentences() {
+    ///
+    /// @param hasPage false if the user can't open the run now. A run that wasn't cut off then has its whole verdict.
+    List<String> sentences(boolean hasPage) {
         ReloadPlan plan = run.plan();
         String name = PlanSummary.run(plan);
         String cluster = plan.origin().connection();
@@ -39,11 +42,13 @@ record UnseenEnd(ReloadRun run, String begun) {
                             Messages.text(hasFailed() ? "run.brief.impaired" : "left.unharmed"))
                             + ".");
         }
+        BadgeText verdict = VerdictBadge.of(run, plain);
+        String ended = Messages.text("left.ended", name, cluster, begun, verdict.word());
+        if (!hasPage || plan.rehearses()) {
+            return List.of(ended, verdict.why());
+        }
         String state = harm().orElseGet(() -> VerdictBadge.now(run, Damage.of(run), plain));
-        return List.of(
-                Messages.text(
-                        "left.ended", name, cluster, begun, VerdictBadge.of(run, plain).word()),
-                state.isEmpty() ? "" : state + ".");
+        return List.of(ended, state.isEmpty() ? "" : state + ".");
     }
 
     /// Counts the mounts that a request has reached. If that is all or none of them, counts the requests.

@@ -270,7 +270,8 @@ class BannersTest {
             assertTrue(text.contains("“Reload of corp-sso” on prod-eu ("), text);
             assertTrue(text.contains("ended: partial."), text);
             assertTrue(text.contains("auth/corp-partners/ is down on bao-4"), text);
-
+            String rest = PastRun.partial().run().verdict().orElseThrow().beside();
+            assertTrue(!rest.isEmpty() && text.contains(rest), text);
             assertTrue(text.contains("Connect to " + SampleCluster.ADDRESS.value()), text);
 
             window.model.connect().signIn();
