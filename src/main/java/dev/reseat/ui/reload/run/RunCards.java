@@ -65,6 +65,9 @@ final class RunCards {
     /// The answer in full, if the title is only its short form.
     private final String whole;
 
+    private final List<Card> aboveMounts;
+    private final List<Card> belowMounts;
+
     RunCards(RunSituation now, ZoneId zone, RunActions actions) {
         this.now = now;
         this.zone = zone;
@@ -90,6 +93,8 @@ final class RunCards {
                         : briefly();
         // the list of mounts names what is down
         this.whole = title.equals(answer) || !damage.none() ? "" : answer + ".";
+        this.aboveMounts = Card.withCommandsOnce(List.of(), causeAndSteps());
+        this.belowMounts = Card.withCommandsOnce(aboveMounts, otherSteps());
     }
 
     private static String leftovers(RunSituation now) {
@@ -149,6 +154,10 @@ final class RunCards {
 
     /// Returns what stands between the nodes and the mounts.
     List<Card> cards() {
+        return aboveMounts;
+    }
+
+    private List<Card> causeAndSteps() {
         List<String> notes = notes().toList();
         String inferred = trouble.suspect().map(this::cause).orElse("");
         List<Card> cards = new ArrayList<>();
@@ -170,7 +179,7 @@ final class RunCards {
                         .with(TextLine.muted(failure.map(FailedChange::rest).orElse(""))));
         cards.addAll(List.of(warnings(), lasting(), connections(), notReloaded(), unchecked()));
         cards.removeIf(Card::empty);
-        return Card.withCommandsOnce(List.of(), cards);
+        return cards;
     }
 
     /// Says what the run has done to a pin, which outlasts it. If nothing was reloaded, the verdict says that.
@@ -202,12 +211,16 @@ final class RunCards {
 
     /// Returns the actions that aren't recommended. They stand below the mounts.
     List<Card> offers() {
+        return belowMounts;
+    }
+
+    private List<Card> otherSteps() {
         List<Card> cards = new ArrayList<>(settled() ? next.cards() : List.of());
         if (plan.mounts().isEmpty()) {
             cards.add(RunRecord.of(plan));
         }
         cards.removeIf(Card::empty);
-        return Card.withCommandsOnce(cards(), cards);
+        return cards;
     }
 
     private boolean settled() {

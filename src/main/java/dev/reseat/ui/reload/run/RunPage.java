@@ -261,9 +261,12 @@ public final class RunPage extends VBox {
 
     private static List<NodeFact> nodeFacts(RunSituation shown) {
         RunView view = shown.view();
-        return view.worse()
-                ? NodeFact.checked(view.run(), view.damage(), view.othersRespond())
-                : NodeFact.of(view.run(), view.damage(), view.places().mounts(), shown.known());
+        if (view.worse()) {
+            return NodeFact.checked(view.run(), view.damage(), view.othersRespond());
+        }
+        return shown.known()
+                ? view.nodes()
+                : NodeFact.of(view.run(), view.damage(), view.places().mounts(), false);
     }
 
     private void selectNode(int node) {
