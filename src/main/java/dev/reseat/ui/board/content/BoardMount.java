@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// @param flags notes about it, most urgent first
 /// @param badge null for a builtin plugin in order
 /// @param connections the database connections below it, in order
+/// @param hasFailedConnection true if the failure of one stands, even if the filter hides that one
 /// @param name its path; from the root if all namespaces are shown
 public record BoardMount(
         Assessed assessed,
@@ -30,6 +31,7 @@ public record BoardMount(
         List<MountNote> flags,
         @Nullable BadgeText badge,
         List<BoardConnection> connections,
+        boolean hasFailedConnection,
         String name) {
     /// @param full true to include the namespace in the name
     static BoardMount of(Assessed assessed, String newest, boolean full) {
@@ -41,6 +43,7 @@ public record BoardMount(
                 notes,
                 badge(assessed, MountNote.setTo(assessed, newest).map(MountNote::badge)),
                 List.of(),
+                false,
                 full ? assessed.location().fullPath() : m.path().value());
     }
 
@@ -49,16 +52,17 @@ public record BoardMount(
     /// @param unread explains which connections are unreadable; empty if all are readable
     BoardMount above(List<BoardConnection> below, Optional<MountNote> unread) {
         List<MountNote> all = Stream.concat(flags.stream(), unread.stream()).toList();
-        return new BoardMount(assessed, plugin, all, badge(below), List.copyOf(below), name);
+        List<String> failed =
+                below.stream().filter(BoardConnection::failed).map(BoardConnection::name).toList();
+        return new BoardMount(
+                assessed, plugin, all, badge(failed), List.copyOf(below), !failed.isEmpty(), name);
     }
 
     /// Counts the connections that have failed, unless the engine has a graver problem of its own.
-    private @Nullable BadgeText badge(List<BoardConnection> below) {
+    private @Nullable BadgeText badge(List<String> failed) {
         if (badge != null && badge.tone() == Tone.DANGER) {
             return badge;
         }
-        List<String> failed =
-                below.stream().filter(BoardConnection::failed).map(BoardConnection::name).toList();
         return MountBadge.ofConnections(failed).orElse(badge);
     }
 
@@ -71,7 +75,9 @@ public record BoardMount(
         List<BoardConnection> some = connections.stream().filter(c -> c.matches(words)).toList();
         return some.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new BoardMount(assessed, plugin, flags, badge, some, name));
+                : Optional.of(
+                        new BoardMount(
+                                assessed, plugin, flags, badge, some, hasFailedConnection, name));
     }
 
     private String searchText() {
@@ -158,13 +164,9 @@ public record BoardMount(
                 || assessed.state() instanceof MountState.CannotSave;
     }
 
-    boolean hasFailedConnection() {
-        return connections.stream().anyMatch(BoardConnection::failed);
-    }
-
     /// Returns the state without nodes and build, or the build of a mount that is in order.
     String briefBadge() {
-        if (hasFailedConnection() && badge != null && badge.tone() != Tone.DANGER) {
+        if (hasFailedConnection && badge != null && badge.tone() != Tone.DANGER) {
             return CellStatus.FAILED.word();
         }
         PluginBuild running = assessed.mount().running();

@@ -20,7 +20,6 @@ public final class MountIndex {
     private final Map<PluginName, BitSet> ofPlugin = new HashMap<>();
     private final BitSet problems = new BitSet();
     private final BitSet down = new BitSet();
-    private final BitSet withFailedConnection = new BitSet();
 
     MountIndex(List<BoardGroup> unnumbered, List<UnreadableGroup> unread) {
         this.unread = unread;
@@ -34,7 +33,6 @@ public final class MountIndex {
                 m.asked().forEach(p -> add(p, number));
                 problems.set(number, m.problem());
                 down.set(number, m.assessed().down());
-                withFailedConnection.set(number, m.hasFailedConnection());
             }
         }
         // F8 stops at each collapsible group, and at each namespace of the others
@@ -90,9 +88,8 @@ public final class MountIndex {
         return ofPlugin.getOrDefault(plugin, new BitSet());
     }
 
-    /// Returns true if one of these mounts is down, or has a connection whose failure stands.
     public boolean anyDown(BitSet numbers) {
-        return down.intersects(numbers) || withFailedConnection.intersects(numbers);
+        return down.intersects(numbers);
     }
 
     /// Counts the mounts of a plugin, or the engines whose connections use it, in a range.

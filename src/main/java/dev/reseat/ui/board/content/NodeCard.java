@@ -45,6 +45,11 @@ public record NodeCard(
         return NodeBadge.of(node).bad();
     }
 
+    /// Returns true if it counts failed database connections in place of its health.
+    public boolean hasFailedConnection() {
+        return seen.tone() == Tone.DANGER_OUTLINE;
+    }
+
     /// Returns the node's health. If that is good, counts the database connections that have failed there.
     /// A standby opens none.
     private static BadgeText seen(Node node, Assessment assessment) {

@@ -28,11 +28,17 @@ record RunOnBoard(RunView view, RunRows rows) {
 
     /// Returns an element's state; empty if it isn't part of the reload. While a node is hovered, mounts show their state at
     /// that node. While a mount is hovered, nodes show the state of that mount.
+    ///
+    /// Also empty if it would say *done* of an engine whose connection is still marked as failed. The card then shows the present.
     Optional<RunBadge> runBadge(Element element, Optional<Element> pointed) {
         return switch (element) {
+            case Element.OfMount m when unmended(m) -> Optional.empty();
             case Element.OfMount m ->
                     placeOfMount(m).map(at -> mountBadge(at, pointed)).or(() -> engine(m, pointed));
-            case Element.OfNode n -> nodeBadge(n, pointed).or(() -> needsFile(n.card()));
+            case Element.OfNode n ->
+                    nodeBadge(n, pointed)
+                            .filter(badge -> !(badge.standing().done() && unmended(n, pointed)))
+                            .or(() -> needsFile(n.card()));
             case Element.OfPlugin p when p.card().database() -> Optional.empty();
             case Element.OfConnection c ->
                     view.connections()
@@ -41,6 +47,17 @@ record RunOnBoard(RunView view, RunRows rows) {
             case Element e when e.part() -> Optional.empty();
             case Element e -> group(e, e.plugin());
         };
+    }
+
+    private boolean unmended(Element mount) {
+        return rows.anyUnmended(mount.mounts(), Optional.empty());
+    }
+
+    private boolean unmended(Element.OfNode node, Optional<Element> pointed) {
+        return node.card().hasFailedConnection()
+                && pointed.filter(mount -> placeOfMount(mount).isPresent())
+                        .map(this::unmended)
+                        .orElseGet(() -> rows.anyUnmended(Range.ALL, Optional.empty()));
     }
 
     private RunBadge mountBadge(int mount, Optional<Element> pointed) {
@@ -119,6 +136,7 @@ record RunOnBoard(RunView view, RunRows rows) {
         Range range = element instanceof Element.OfPlugin ? Range.ALL : element.mounts();
         return Optional.of(rows.count(range, plugin))
                 .filter(counts -> counts.all() > 0)
+                .filter(counts -> !(counts.together().done() && rows.anyUnmended(range, plugin)))
                 .map(counts -> RunBadge.of(counts, rows.anyUnfinished(range, plugin)));
     }
 

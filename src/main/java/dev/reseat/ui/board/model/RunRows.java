@@ -21,6 +21,9 @@ final class RunRows {
     /// The mounts that a stopped run has reloaded on only some of their nodes.
     private final BitSet unfinished = new BitSet();
 
+    /// The engines that an ended run has reloaded without ending the failure of one of their connections.
+    private final BitSet unmended = new BitSet();
+
     /// The number on the board of each mount in a plan; negative if it isn't there.
     record Numbers(MountIndex all, List<Integer> ofMounts) {
         static Numbers of(MountIndex all, PlanPlaces places) {
@@ -40,6 +43,9 @@ final class RunRows {
                 if (status == CellStatus.NOT_RELOADED && view.run().touched(m)) {
                     unfinished.set(number);
                 }
+                if (status.done() && view.over() && all.mount(number).hasFailedConnection()) {
+                    unmended.set(number);
+                }
             }
         }
     }
@@ -49,7 +55,7 @@ final class RunRows {
         return rows.getOrDefault(status, new BitSet());
     }
 
-    /// Returns true if a mount has gone down since its reload, or if that hasn't mended one of its connections.
+    /// Returns true if a mount has gone down since its reload.
     boolean anyDoneIsDown() {
         return rows.entrySet().stream()
                 .anyMatch(e -> e.getKey().done() && all.anyDown(e.getValue()));
@@ -65,6 +71,10 @@ final class RunRows {
 
     boolean anyUnfinished(Range range, Optional<PluginName> plugin) {
         return !unfinished.isEmpty() && !some(unfinished, range, plugin).isEmpty();
+    }
+
+    boolean anyUnmended(Range range, Optional<PluginName> plugin) {
+        return !unmended.isEmpty() && !some(unmended, range, plugin).isEmpty();
     }
 
     private BitSet some(BitSet numbers, Range range, Optional<PluginName> plugin) {

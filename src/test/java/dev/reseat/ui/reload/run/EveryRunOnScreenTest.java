@@ -142,6 +142,45 @@ class EveryRunOnScreenTest {
     }
 
     @Test
+    void aFailureThatStandsTakesTheGreenOnlyFromItsEngineAndItsNode() throws Exception {
+        Window window = afterGoodRunBesideFailedConnection();
+
+        assertEquals(
+                List.of("1 connection failed", "1 connection failed"),
+                window.words("db/", "bao-0"));
+        assertEquals(List.of("docs", "docs-0/", "docs-1/", "bao-1", "bao-2"), window.greenCards());
+
+        window.pointAt("docs-0/");
+        assertTrue(window.greenCards().contains("bao-0"));
+        window.pointAt("db/");
+        assertEquals(List.of("1 connection failed"), window.words("bao-0"));
+        window.pointAt("bao-0");
+        assertEquals(List.of("1 connection failed"), window.words("db/"));
+    }
+
+    @Test
+    void anEngineCountsAFailedConnectionThatTheFilterHides() throws Exception {
+        Window window = afterGoodRunBesideFailedConnection();
+        window.board.model().filterProperty().set(PlayedRun.OTHER_CONNECTION);
+
+        assertEquals(
+                List.of("db/ › reports"),
+                window.elements(Element::part).map(Element::label).toList());
+        assertEquals(
+                List.of("1 connection failed", "1 connection failed"),
+                window.words("db/", "bao-0"));
+    }
+
+    private Window afterGoodRunBesideFailedConnection() throws Exception {
+        Window window = new Window("beside a failed connection");
+        window.read(
+                PlayedRun.of(Example.BAO_2_7, Target.ENGINE, Outcome.NO_FILE_ON_ACTIVE, 1).after());
+        window.show(
+                PlayedRun.of(Example.BAO_2_7, Target.ENGINE_AND_MOUNTS, Outcome.GOOD, 0).ended());
+        return window;
+    }
+
+    @Test
     void aConnectionThatWasDownAfterItsMoveIsNeverSaidToHaveKeptItsVersion() throws Exception {
         ReloadRun run =
                 PlayedRun.of(
@@ -457,6 +496,14 @@ class EveryRunOnScreenTest {
         private String word(Element card) {
             String health = card instanceof Element.OfNode node ? node.card().detail() : "";
             return board.status(card).badge().map(BadgeText::word).orElse(health);
+        }
+
+        void pointAt(String label) {
+            board.point(Optional.of(element(label)));
+        }
+
+        List<String> greenCards() {
+            return elements(this::green).map(Element::label).toList();
         }
 
         List<String> words(String... labels) {
