@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -94,29 +95,41 @@ public record RunView(
 
     private static CellStatus status(ReloadRun run, int mount, DownConnections connections) {
         CellStatus own = StatusCounts.ofMount(run, mount).together();
-        boolean broken = connections.byEngine().containsKey(run.plan().mounts().get(mount).path());
-        return broken && !own.bad() ? CellStatus.FAILED : own;
+        MountPath path = run.plan().mounts().get(mount).path();
+        if (connections.byEngine().containsKey(path) && !own.bad()) {
+            return CellStatus.FAILED;
+        }
+        return own.done() && connections.doubt(path, _ -> true).isPresent()
+                ? CellStatus.UNCONFIRMED
+                : own;
     }
 
-    /// Counts the connections of a mount that are down. Empty if it has none, or if it has failed itself.
-    public Optional<BadgeText> connectionsDown(int mount) {
+    /// Returns the badge that a mount has from connections that are down or unconfirmed. Empty if its own state is graver.
+    public Optional<BadgeText> byConnections(int mount) {
+        MountPath path = run().plan().mounts().get(mount).path();
+        Supplier<CellStatus> own = () -> StatusCounts.ofMount(run(), mount).together();
         return connections
-                .ofEngine(run().plan().mounts().get(mount).path())
-                .filter(_ -> !StatusCounts.ofMount(run(), mount).together().bad());
+                .ofEngine(path)
+                .filter(_ -> !own.get().bad())
+                .or(() -> connections.doubt(path, _ -> true).filter(_ -> own.get().done()));
     }
 
     /// Returns the same for one node.
-    public Optional<BadgeText> connectionsDown(int mount, int node) {
+    public Optional<BadgeText> byConnections(int mount, int node) {
+        MountPath path = run().plan().mounts().get(mount).path();
+        String name = run().nodes().get(node).name();
+        CellStatus own = CellStatus.of(run(), mount, node);
         return connections
-                .ofEngine(run().plan().mounts().get(mount).path(), run().nodes().get(node).name())
-                .filter(_ -> !CellStatus.of(run(), mount, node).bad());
+                .ofEngine(path, name)
+                .filter(_ -> !own.bad())
+                .or(() -> connections.doubt(path, name::equals).filter(_ -> own.done()));
     }
 
     /// Returns the badge of a mount at a node. The cells are the record of the run, so they lose their green once the present is worse.
     public BadgeText cell(int mount, int node) {
         BadgeText cell = CellBadge.of(run(), mount, node);
         boolean outdated = worse && CellStatus.of(run(), mount, node).done();
-        return connectionsDown(mount, node)
+        return byConnections(mount, node)
                 .orElse(outdated ? new BadgeText(cell.word(), Tone.NEUTRAL, cell.why()) : cell);
     }
 

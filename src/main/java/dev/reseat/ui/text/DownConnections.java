@@ -1,5 +1,7 @@
 package dev.reseat.ui.text;
 
+import dev.reseat.reload.ConnectionResult;
+import dev.reseat.reload.ReloadTarget.Connections.Config;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.ConnectionResults.AtNode;
 import dev.reseat.reload.state.ReloadRun;
@@ -7,18 +9,36 @@ import dev.reseat.vault.plugins.MountPath;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// The database connections that a run has found down. They have no cells, so their engine and their node count them. Pure.
-public record DownConnections(List<AtNode> all, Map<MountPath, List<AtNode>> byEngine) {
+///
+/// @param unconfirmed those that were down at the verdict, if a later check shows neither that they are down nor that they connect
+public record DownConnections(
+        List<AtNode> all, Map<MountPath, List<AtNode>> byEngine, List<AtNode> unconfirmed) {
     public static DownConnections of(ReloadRun run) {
-        List<AtNode> down =
-                run.connectionChecks().isEmpty() ? List.of() : ConnectionResults.of(run).down();
+        if (run.connectionChecks().isEmpty()) {
+            return new DownConnections(List.of(), Map.of(), List.of());
+        }
+        ConnectionResults now = ConnectionResults.of(run);
+        Set<Config> open =
+                now.all().stream()
+                        .map(AtNode::result)
+                        .filter(r -> !r.down() && r.state() != ConnectionResult.State.CONNECTS)
+                        .map(ConnectionResult::connection)
+                        .collect(Collectors.toSet());
         return new DownConnections(
-                down,
-                down.stream()
-                        .collect(Collectors.groupingBy(c -> c.result().connection().engine())));
+                now.down(),
+                now.down().stream().collect(Collectors.groupingBy(DownConnections::engine)),
+                ConnectionResults.atEnd(run).down().stream()
+                        .filter(c -> open.contains(c.result().connection()))
+                        .toList());
+    }
+
+    static MountPath engine(AtNode connection) {
+        return connection.result().connection().engine();
     }
 
     public List<AtNode> at(String node) {
@@ -33,6 +53,19 @@ public record DownConnections(List<AtNode> all, Map<MountPath, List<AtNode>> byE
     /// Counts those of an engine at one node.
     public Optional<BadgeText> ofEngine(MountPath engine, String node) {
         return counted(below(engine, c -> c.node().equals(node)));
+    }
+
+    /// Returns the badge of an engine with an unconfirmed connection at one of these nodes.
+    public Optional<BadgeText> doubt(MountPath engine, Predicate<String> nodes) {
+        return unconfirmed.stream()
+                .filter(c -> engine(c).equals(engine) && nodes.test(c.node()))
+                .findFirst()
+                .map(c ->
+                        new BadgeText(
+                                CellStatus.UNCONFIRMED.word(),
+                                CellStatus.UNCONFIRMED.tone(),
+                                Messages.text(
+                                        "run.connection.unconfirmed", c.result().connection())));
     }
 
     /// Returns the badge of a connection. Empty unless it is down.

@@ -42,11 +42,10 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
         List<NodeFact> facts = new ArrayList<>();
         for (int n = 0; n < names.size(); n++) {
             String name = names.get(n);
-            List<AtNode> broken = connections.at(name);
-            int down = damage.at(name) + broken.size();
+            int down = damage.at(name) + connections.at(name).size();
             StatusCounts counts =
                     n < run.nodes().size()
-                            ? counts(run, n, damage, broken, mounts)
+                            ? counts(run, n, damage, connections, mounts)
                             : onlyDown(run, down);
             if (unconfirmed.contains(name) && counts.together().done()) {
                 counts.unconfirmed();
@@ -137,22 +136,34 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
         return doubts ? UnconfirmedNodes.nodes(run) : List.of();
     }
 
-    /// Counts the cells of a node. A mount that is down replaces its cell, and connections that are down replace their engine's.
+    /// Counts the cells of a node. A mount that is down replaces its cell, and connections that are down or unconfirmed replace their engine's.
     private static StatusCounts counts(
             ReloadRun run,
             int node,
             Damage damage,
-            List<AtNode> broken,
+            DownConnections connections,
             Map<MountPath, Integer> mounts) {
+        String name = run.nodes().get(node).name();
+        List<AtNode> broken = connections.at(name);
         StatusCounts counts = StatusCounts.ofNode(run, node).add(DOWN, broken.size());
         Set<MountPath> replaced = new HashSet<>();
-        broken.forEach(c -> replaced.add(c.result().connection().engine()));
+        broken.forEach(c -> replaced.add(DownConnections.engine(c)));
         for (Damage.Place place : damage.places()) {
-            if (place.node().equals(run.nodes().get(node).name())) {
+            if (place.node().equals(name)) {
                 counts.add(DOWN, 1);
                 if (place.part() != Damage.Part.NOT_PLANNED) {
                     replaced.add(place.mount().path());
                 }
+            }
+        }
+        for (AtNode doubted : connections.unconfirmed()) {
+            MountPath engine = DownConnections.engine(doubted);
+            Integer mount = mounts.get(engine);
+            if (doubted.node().equals(name)
+                    && mount != null
+                    && CellStatus.of(run, mount, node).done()
+                    && replaced.add(engine)) {
+                counts.add(CellStatus.UNCONFIRMED, 1);
             }
         }
         for (MountPath path : replaced) {

@@ -17,9 +17,10 @@ public record RunBadge(CellStatus standing, BadgeText badge) {
                 new BadgeText(word, together.tone(), mounts.sentence("board.stage.node")));
     }
 
-    /// Creates the state of an engine with connections that are down.
-    static RunBadge failed(BadgeText connections) {
-        return new RunBadge(CellStatus.FAILED, connections);
+    /// Creates the state of an engine with connections that are down or unconfirmed.
+    static RunBadge ofEngine(BadgeText connections) {
+        boolean down = connections.tone() == CellStatus.DOWN.tone();
+        return new RunBadge(down ? CellStatus.FAILED : CellStatus.UNCONFIRMED, connections);
     }
 
     /// Returns the state alone. A count of what is done stays, because *not reloaded* would deny it.

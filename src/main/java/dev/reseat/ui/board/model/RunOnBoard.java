@@ -75,7 +75,7 @@ record RunOnBoard(RunView view, RunRows rows) {
                 pointed.orElse(null) instanceof Element.OfNode node
                         ? view.connections().ofEngine(path, nameInRun(node))
                         : view.connections().ofEngine(path);
-        return down.map(RunBadge::failed);
+        return down.map(RunBadge::ofEngine);
     }
 
     private String nameInRun(Element.OfNode node) {
@@ -141,14 +141,14 @@ record RunOnBoard(RunView view, RunRows rows) {
     }
 
     RunBadge cell(int mount, int node) {
-        return view.connectionsDown(mount, node)
-                .map(RunBadge::failed)
+        return view.byConnections(mount, node)
+                .map(RunBadge::ofEngine)
                 .orElseGet(() ->
                         new RunBadge(CellStatus.of(run(), mount, node), view.cell(mount, node)));
     }
 
     RunBadge mount(int mount) {
-        return view.connectionsDown(mount).map(RunBadge::failed).orElseGet(() -> cells(mount));
+        return view.byConnections(mount).map(RunBadge::ofEngine).orElseGet(() -> cells(mount));
     }
 
     /// Sums up the cells of a mount. If they differ, names the worst state and where it occurred.

@@ -90,7 +90,7 @@ final class RunRows {
                             now.run().plan().choice(), now.run().plan().mounts().get(mount));
             return new Item(path, runs.label(), Tone.NEUTRAL);
         }
-        Optional<BadgeText> connections = now.view().connectionsDown(mount);
+        Optional<BadgeText> connections = now.view().byConnections(mount);
         if (connections.isPresent()) {
             return now.known()
                     ? new Item(path, connections.get().word(), state.tone())

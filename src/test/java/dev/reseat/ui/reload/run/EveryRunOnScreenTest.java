@@ -141,6 +141,24 @@ class EveryRunOnScreenTest {
                 window.words("db/", "db/ › main", "bao-0"));
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"STARTS", "UNKNOWN", "CONNECTS"})
+    void onlyACheckThatConnectsMakesAnEngineGreenAgain(ConnectionResult.State found)
+            throws Exception {
+        PlayedRun played =
+                PlayedRun.of(Example.VAULT_1_20, Target.ENGINE, Outcome.NO_FILE_ON_ACTIVE, 1);
+        Window window = new Window("checked again");
+        window.read(played.before());
+        RunView view = window.show(checkedAgain(played.ended(), found));
+
+        boolean connects = found == ConnectionResult.State.CONNECTS;
+        String word = connects ? "done" : "unconfirmed";
+        assertEquals(List.of(word, word, word), window.words("database", "db/", "bao-0"));
+        assertEquals(word, view.cell(0, 0).word());
+        assertEquals(word, view.nodes().getFirst().word());
+        assertEquals(connects, GREEN.contains(Window.rows(view).getFirst().tone()));
+    }
+
     @Test
     void aFailureThatStandsTakesTheGreenOnlyFromItsEngineAndItsNode() throws Exception {
         Window window = afterGoodRunBesideFailedConnection();
@@ -195,21 +213,21 @@ class EveryRunOnScreenTest {
                 VerdictBadge.atEnd(startsAgain(run), Optional.empty()));
     }
 
-    /// Adds a later check, which finds that the plugin of a connection that was down starts.
     private static ReloadRun startsAgain(ReloadRun run) {
-        ConnectionResult starts =
-                ConnectionResults.of(run)
-                        .down()
-                        .getFirst()
-                        .result()
-                        .as(ConnectionResult.State.STARTS, "");
+        return checkedAgain(run, ConnectionResult.State.STARTS);
+    }
+
+    /// Adds a later check of the connection that was down.
+    private static ReloadRun checkedAgain(ReloadRun run, ConnectionResult.State found) {
+        ConnectionResult result =
+                ConnectionResults.of(run).down().getFirst().result().as(found, "");
         ReloadEvent check =
                 new ReloadEvent.ConnectionsChecked(
                         run.last() + 1,
                         run.endedAt().orElseThrow().plusSeconds(1),
                         LivingCluster.ENGINE,
                         "bao-0",
-                        List.of(starts),
+                        List.of(result),
                         "");
         return run.after(check);
     }
@@ -291,7 +309,14 @@ class EveryRunOnScreenTest {
             ReloadRun run = view.run();
             List<NodeFact> bars = NodeFact.of(run, view.damage(), view.places().mounts(), true);
             elements(Element.OfNode.class::isInstance).forEach(card -> node(run, card, bars));
-            RunSituation page =
+            List<Item> rows = rows(view);
+            IntStream.range(0, run.plan().mounts().size()).forEach(m -> mount(view, m, rows));
+            elements(Element.OfPlugin.class::isInstance).forEach(card -> plugin(run, card));
+            run.verdict().ifPresent(verdict -> verdict(view, verdict));
+        }
+
+        static List<Item> rows(RunView view) {
+            return RunRows.of(
                     new RunSituation(
                             view,
                             false,
@@ -300,11 +325,7 @@ class EveryRunOnScreenTest {
                             false,
                             Optional.empty(),
                             NextSteps.NONE,
-                            List.of());
-            List<Item> rows = RunRows.of(page);
-            IntStream.range(0, run.plan().mounts().size()).forEach(m -> mount(view, m, rows));
-            elements(Element.OfPlugin.class::isInstance).forEach(card -> plugin(run, card));
-            run.verdict().ifPresent(verdict -> verdict(view, verdict));
+                            List.of()));
         }
 
         private void node(ReloadRun run, Element card, List<NodeFact> bars) {
