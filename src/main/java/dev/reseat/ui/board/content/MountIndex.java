@@ -20,6 +20,7 @@ public final class MountIndex {
     private final Map<PluginName, BitSet> ofPlugin = new HashMap<>();
     private final BitSet problems = new BitSet();
     private final BitSet down = new BitSet();
+    private final BitSet withFailedConnection = new BitSet();
 
     MountIndex(List<BoardGroup> unnumbered, List<UnreadableGroup> unread) {
         this.unread = unread;
@@ -33,6 +34,7 @@ public final class MountIndex {
                 m.asked().forEach(p -> add(p, number));
                 problems.set(number, m.problem());
                 down.set(number, m.assessed().down());
+                withFailedConnection.set(number, m.hasFailedConnection());
             }
         }
         // F8 stops at each collapsible group, and at each namespace of the others
@@ -90,6 +92,10 @@ public final class MountIndex {
 
     public boolean anyDown(BitSet numbers) {
         return down.intersects(numbers);
+    }
+
+    public boolean hasFailedConnection(int number) {
+        return withFailedConnection.get(number);
     }
 
     /// Counts the mounts of a plugin, or the engines whose connections use it, in a range.

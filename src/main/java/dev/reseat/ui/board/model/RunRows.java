@@ -43,7 +43,7 @@ final class RunRows {
                 if (status == CellStatus.NOT_RELOADED && view.run().touched(m)) {
                     unfinished.set(number);
                 }
-                if (status.done() && view.over() && all.mount(number).hasFailedConnection()) {
+                if (status.done() && view.over() && all.hasFailedConnection(number)) {
                     unmended.set(number);
                 }
             }
