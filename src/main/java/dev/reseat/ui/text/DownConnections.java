@@ -23,17 +23,17 @@ public record DownConnections(
             return new DownConnections(List.of(), Map.of(), List.of());
         }
         ConnectionResults now = ConnectionResults.of(run);
-        Set<Config> open =
+        Set<Config> known =
                 now.all().stream()
                         .map(AtNode::result)
-                        .filter(r -> !r.down() && r.state() != ConnectionResult.State.CONNECTS)
+                        .filter(r -> r.down() || r.state() == ConnectionResult.State.CONNECTS)
                         .map(ConnectionResult::connection)
                         .collect(Collectors.toSet());
         return new DownConnections(
                 now.down(),
                 now.down().stream().collect(Collectors.groupingBy(DownConnections::engine)),
                 ConnectionResults.atEnd(run).down().stream()
-                        .filter(c -> open.contains(c.result().connection()))
+                        .filter(c -> !known.contains(c.result().connection()))
                         .toList());
     }
 

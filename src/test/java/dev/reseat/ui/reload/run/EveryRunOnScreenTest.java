@@ -160,6 +160,18 @@ class EveryRunOnScreenTest {
     }
 
     @Test
+    void aCheckThatReadsNoConnectionLeavesTheirEngineUnconfirmed() throws Exception {
+        PlayedRun played =
+                PlayedRun.of(Example.VAULT_1_20, Target.ENGINE, Outcome.NO_FILE_ON_ACTIVE, 1);
+        Window window = new Window("no answer");
+        window.read(played.before());
+        RunView view = window.show(checkedAgain(played.ended(), List.of(), "no answer"));
+
+        assertEquals(List.of(), window.greenCards());
+        assertEquals("unconfirmed", view.cell(0, 0).word());
+    }
+
+    @Test
     void aFailureThatStandsTakesTheGreenOnlyFromItsEngineAndItsNode() throws Exception {
         Window window = afterGoodRunBesideFailedConnection();
 
@@ -221,14 +233,19 @@ class EveryRunOnScreenTest {
     private static ReloadRun checkedAgain(ReloadRun run, ConnectionResult.State found) {
         ConnectionResult result =
                 ConnectionResults.of(run).down().getFirst().result().as(found, "");
+        return checkedAgain(run, List.of(result), "");
+    }
+
+    private static ReloadRun checkedAgain(
+            ReloadRun run, List<ConnectionResult> results, String untold) {
         ReloadEvent check =
                 new ReloadEvent.ConnectionsChecked(
                         run.last() + 1,
                         run.endedAt().orElseThrow().plusSeconds(1),
                         LivingCluster.ENGINE,
                         "bao-0",
-                        List.of(result),
-                        "");
+                        results,
+                        untold);
         return run.after(check);
     }
 
