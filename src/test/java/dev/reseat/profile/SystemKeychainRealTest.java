@@ -6,6 +6,7 @@ import dev.reseat.fakes.TestClassPath;
 import dev.reseat.servers.TestProcess;
 import dev.reseat.servers.Tool;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,11 +53,16 @@ class SystemKeychainRealTest {
                         TestClassPath.get(),
                         SystemKeychainRealTest.class.getName()));
         ProcessBuilder session = TestProcess.builder(command);
-        session.redirectError(ProcessBuilder.Redirect.DISCARD);
+        Path errors = home.resolve("errors.txt");
+        session.redirectError(errors.toFile());
         session.environment().put("HOME", home.toString());
         session.environment().put("XDG_DATA_HOME", home.toString());
         session.environment().put("XDG_RUNTIME_DIR", home.toString());
-        return session.start().inputReader().lines().toList();
+        List<String> lines = session.start().inputReader().lines().toList();
+        if (lines.isEmpty()) {
+            throw new IOException("The session printed only errors: " + Files.readString(errors));
+        }
+        return lines;
     }
 
     @Test
