@@ -107,6 +107,7 @@ public final class LivingCluster extends PartialCluster {
     private boolean writing;
     private boolean showsPrograms;
     private boolean showsSources;
+    private boolean hidesConnections;
     private boolean electing;
     private boolean ownErrors;
     private boolean unprobed;
@@ -254,8 +255,16 @@ public final class LivingCluster extends PartialCluster {
         restartProcesses();
     }
 
+    /// Takes the right to list connections from the token.
+    public synchronized void hideConnections() {
+        hidesConnections = true;
+    }
+
     @Override
     public synchronized Part<List<String>> listConnections(NodeAddress node, MountPath engine) {
+        if (hidesConnections) {
+            return Example.denied("list on db/config");
+        }
         return withToken(List.copyOf(connections.keySet()));
     }
 

@@ -78,7 +78,7 @@ final class Situation {
                 lastRun()
                         .filter(_ -> hasConnections())
                         .map(ConnectionResults::of)
-                        .orElse(new ConnectionResults(List.of(), List.of()));
+                        .orElse(ConnectionResults.NONE);
         this.moved = series.map(WayBack::moved).orElse(List.of());
         this.replacements = series.map(s -> FailedReplacement.of(s, now)).orElse(List.of());
         this.restored = moved.isEmpty() ? List.of() : findRestored();

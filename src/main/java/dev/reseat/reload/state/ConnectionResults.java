@@ -28,8 +28,17 @@ import java.util.stream.Collectors;
 /// The newest results of the database connections that a run has closed. Pure.
 ///
 /// @param all the worst result of each connection, the worst first
+/// @param atEachNode the results of all nodes, also those that aren't the worst
 /// @param untold a clause for each engine that may have more connections
-public record ConnectionResults(List<AtNode> all, List<String> untold) {
+/// @param unreadEngines those engines
+public record ConnectionResults(
+        List<AtNode> all,
+        List<AtNode> atEachNode,
+        List<String> untold,
+        Set<MountPath> unreadEngines) {
+    public static final ConnectionResults NONE =
+            new ConnectionResults(List.of(), List.of(), List.of(), Set.of());
+
     /// A result with the name of its node.
     public record AtNode(ConnectionResult result, String node) {}
 
@@ -47,35 +56,45 @@ public record ConnectionResults(List<AtNode> all, List<String> untold) {
     private static ConnectionResults of(ReloadRun run, Instant until) {
         Map<Config, AtNode> worst = new HashMap<>();
         Set<String> untold = new LinkedHashSet<>();
+        List<AtNode> atEachNode = new ArrayList<>();
+        Set<MountPath> unread = new TreeSet<>();
         Set<MountPath> unchecked = engines(run);
         long takenOver = run.takenOver().map(ReloadEvent::number).orElse(0L);
         for (ConnectionsChecked check : newest(run, until)) {
             unchecked.remove(check.engine());
             if (!check.untold().isEmpty()) {
                 untold.add(check.engine() + " (" + check.untold() + ")");
+                unread.add(check.engine());
             }
             for (ConnectionResult result : check.results()) {
                 boolean stale =
                         check.number() < takenOver
                                 && !result.down()
                                 && result.state() != State.BUILTIN;
-                worst.merge(
-                        result.connection(),
+                AtNode at =
                         new AtNode(
                                 stale
                                         ? result.as(State.UNKNOWN, "another node is active now")
                                         : result,
-                                check.node()),
+                                check.node());
+                atEachNode.add(at);
+                worst.merge(
+                        result.connection(),
+                        at,
                         (a, b) -> a.result().state().compareTo(b.result().state()) >= 0 ? a : b);
             }
         }
         unchecked.forEach(engine -> untold.add(engine + " (not read after the reload)"));
+        unread.addAll(unchecked);
         Comparator<AtNode> worstFirst =
                 Comparator.comparing((AtNode r) -> r.result().state())
                         .reversed()
                         .thenComparing(r -> r.result().connection(), Config.ORDER);
         return new ConnectionResults(
-                worst.values().stream().sorted(worstFirst).toList(), List.copyOf(untold));
+                worst.values().stream().sorted(worstFirst).toList(),
+                List.copyOf(atEachNode),
+                List.copyOf(untold),
+                Set.copyOf(unread));
     }
 
     /// Finds the connections that a run may have given a version without hearing whether they connect.

@@ -23,6 +23,7 @@ import dev.reseat.ui.text.DownConnections;
 import dev.reseat.ui.text.NodeFact;
 import dev.reseat.ui.text.StatusCounts;
 import dev.reseat.ui.text.Tone;
+import dev.reseat.ui.text.UnconfirmedEngines;
 import dev.reseat.ui.text.VerdictBadge;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
@@ -61,6 +62,7 @@ public record RunView(
         List<CellStatus> mounts,
         Damage damage,
         DownConnections connections,
+        UnconfirmedEngines unconfirmed,
         List<NodeFact> nodes,
         boolean worse,
         Optional<PlainSuccess> plain) {
@@ -70,7 +72,8 @@ public record RunView(
                 events,
                 places.in(progress.run()),
                 Damage.of(progress.run()),
-                DownConnections.of(progress.run()));
+                DownConnections.of(progress.run()),
+                UnconfirmedEngines.of(progress.run()));
     }
 
     private RunView(
@@ -78,30 +81,31 @@ public record RunView(
             EventLog events,
             PlanPlaces places,
             Damage damage,
-            DownConnections connections) {
+            DownConnections connections,
+            UnconfirmedEngines unconfirmed) {
         this(
                 progress,
                 events,
                 places,
                 IntStream.range(0, progress.run().plan().mounts().size())
-                        .mapToObj(m -> status(progress.run(), m, connections))
+                        .mapToObj(m -> status(progress.run(), m, connections, unconfirmed))
                         .toList(),
                 damage,
                 connections,
+                unconfirmed,
                 NodeFact.of(progress.run(), damage, places.mounts(), true),
                 isWorse(progress.run()),
                 PlainSuccess.of(progress.run()));
     }
 
-    private static CellStatus status(ReloadRun run, int mount, DownConnections connections) {
+    private static CellStatus status(
+            ReloadRun run, int mount, DownConnections connections, UnconfirmedEngines unconfirmed) {
         CellStatus own = StatusCounts.ofMount(run, mount).together();
         MountPath path = run.plan().mounts().get(mount).path();
         if (connections.byEngine().containsKey(path) && !own.bad()) {
             return CellStatus.FAILED;
         }
-        return own.done() && connections.doubt(path, _ -> true).isPresent()
-                ? CellStatus.UNCONFIRMED
-                : own;
+        return own.done() && unconfirmed.ofEngine(path).isPresent() ? CellStatus.UNCONFIRMED : own;
     }
 
     /// Returns the badge that a mount has from connections that are down or unconfirmed. Empty if its own state is graver.
@@ -111,7 +115,7 @@ public record RunView(
         return connections
                 .ofEngine(path)
                 .filter(_ -> !own.get().bad())
-                .or(() -> connections.doubt(path, _ -> true).filter(_ -> own.get().done()));
+                .or(() -> unconfirmed.ofEngine(path).filter(_ -> own.get().done()));
     }
 
     /// Returns the same for one node.
@@ -122,7 +126,7 @@ public record RunView(
         return connections
                 .ofEngine(path, name)
                 .filter(_ -> !own.bad())
-                .or(() -> connections.doubt(path, name::equals).filter(_ -> own.done()));
+                .or(() -> unconfirmed.ofEngine(path, name).filter(_ -> own.done()));
     }
 
     /// Returns the badge of a mount at a node. The cells are the record of the run, so they lose their green once the present is worse.
@@ -267,7 +271,7 @@ public record RunView(
     private Stream<PlannedMount> inOrder() {
         Set<MountPath> doubted = doubtedEngines();
         return IntStream.range(0, mounts.size())
-                .filter(m -> mounts.get(m).done() && confirmed(m))
+                .filter(m -> mounts.get(m).green() && confirmed(m))
                 .mapToObj(run().plan().mounts()::get)
                 .filter(m -> !doubted.contains(m.path()));
     }

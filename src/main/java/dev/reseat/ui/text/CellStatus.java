@@ -104,6 +104,10 @@ public enum CellStatus {
                 || this == UNCONFIRMED;
     }
 
+    public boolean green() {
+        return done() && this != UNCONFIRMED;
+    }
+
     public boolean bad() {
         return this == SUSPECTED || this == FAILED || this == DOWN;
     }

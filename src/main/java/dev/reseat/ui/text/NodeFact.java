@@ -37,6 +37,7 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
             ReloadRun run, Damage damage, Map<MountPath, Integer> mounts, boolean known) {
         List<String> unconfirmed = unconfirmed(run);
         DownConnections connections = DownConnections.of(run);
+        UnconfirmedEngines engines = UnconfirmedEngines.of(run);
         List<String> names =
                 names(run, damage, connections.all().stream().map(AtNode::node).toList());
         List<NodeFact> facts = new ArrayList<>();
@@ -45,7 +46,7 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
             int down = damage.at(name) + connections.at(name).size();
             StatusCounts counts =
                     n < run.nodes().size()
-                            ? counts(run, n, damage, connections, mounts)
+                            ? counts(run, n, damage, connections, engines, mounts)
                             : onlyDown(run, down);
             if (unconfirmed.contains(name) && counts.together().done()) {
                 counts.unconfirmed();
@@ -142,6 +143,7 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
             int node,
             Damage damage,
             DownConnections connections,
+            UnconfirmedEngines engines,
             Map<MountPath, Integer> mounts) {
         String name = run.nodes().get(node).name();
         List<AtNode> broken = connections.at(name);
@@ -156,13 +158,9 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
                 }
             }
         }
-        for (AtNode doubted : connections.unconfirmed()) {
-            MountPath engine = DownConnections.engine(doubted);
+        for (MountPath engine : engines.at(name)) {
             Integer mount = mounts.get(engine);
-            if (doubted.node().equals(name)
-                    && mount != null
-                    && CellStatus.of(run, mount, node).done()
-                    && replaced.add(engine)) {
+            if (mount != null && CellStatus.of(run, mount, node).done() && replaced.add(engine)) {
                 counts.add(CellStatus.UNCONFIRMED, 1);
             }
         }

@@ -37,7 +37,7 @@ record RunOnBoard(RunView view, RunRows rows) {
                     placeOfMount(m).map(at -> mountBadge(at, pointed)).or(() -> engine(m, pointed));
             case Element.OfNode n ->
                     nodeBadge(n, pointed)
-                            .filter(badge -> !(badge.standing().done() && unmended(n, pointed)))
+                            .filter(badge -> !(badge.standing().green() && unmended(n, pointed)))
                             .or(() -> needsFile(n.card()));
             case Element.OfPlugin p when p.card().database() -> Optional.empty();
             case Element.OfConnection c ->
@@ -211,6 +211,10 @@ record RunOnBoard(RunView view, RunRows rows) {
         }
         StatusCounts cells = StatusCounts.ofNode(run(), number);
         if (node.counts().together() == CellStatus.UNCONFIRMED) {
+            Optional<String> engine = view.unconfirmed().why(node.name());
+            if (engine.isPresent()) {
+                return engine.get();
+            }
             cells.unconfirmed();
         }
         CellStatus worst = cells.together();

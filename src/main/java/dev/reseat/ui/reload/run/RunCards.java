@@ -78,10 +78,7 @@ final class RunCards {
         this.trouble = new RunFailures(run, damage);
         this.next = new NextStepCards(now, actions);
         this.failure = FailedChange.of(run);
-        this.connections =
-                now.view().over()
-                        ? ConnectionResults.of(run)
-                        : new ConnectionResults(List.of(), List.of());
+        this.connections = now.view().over() ? ConnectionResults.of(run) : ConnectionResults.NONE;
         this.quotes = new RunQuotes(now.view(), trouble, connections, failure);
         this.leftovers = now.view().over() && now.known() ? leftovers(now) : "";
         this.limit = UnseenRestart.sentence(run);

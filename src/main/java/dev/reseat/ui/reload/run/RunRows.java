@@ -94,7 +94,7 @@ final class RunRows {
         if (connections.isPresent()) {
             return now.known()
                     ? new Item(path, connections.get().word(), state.tone())
-                    : new Item(path, CellStatus.FAILED.word(), Tone.NEUTRAL);
+                    : new Item(path, state.word(), Tone.NEUTRAL);
         }
         return new Item(
                 path, now.names().shorten(CellBadge.ofMount(now.run(), mount)), state.tone());

@@ -75,7 +75,7 @@ class EveryRunOnScreenTest {
     void everyStateIsShownTruly(Target target) throws Exception {
         Set<Verdict.Word> verdicts = EnumSet.noneOf(Verdict.Word.class);
         for (ServerTraits server : SERVERS) {
-            int requests = PlayedRun.of(server, target, Outcome.GOOD, 0).ended().steps().size();
+            int requests = PlayedRun.of(server, target, Outcome.GOOD, 0).requests();
             for (Outcome outcome : Outcome.values()) {
                 for (int request = 1; request <= (outcome.ofRequest() ? requests : 1); request++) {
                     PlayedRun played = PlayedRun.of(server, target, outcome, request);
@@ -137,8 +137,63 @@ class EveryRunOnScreenTest {
         window.show(startsAgain(played.ended()));
 
         assertEquals(
-                List.of("1 connection failed", "last reload failed", "1 connection failed"),
+                List.of("1 connection failed", "last reload failed", "unconfirmed"),
                 window.words("db/", "db/ › main", "bao-0"));
+    }
+
+    @Test
+    void aReloadThatMayNotOpenAFailedConnectionLeavesItsEngineAndItsNodeUnconfirmed()
+            throws Exception {
+        Window window = new Window("no right to reset");
+        window.read(
+                PlayedRun.of(Example.BAO_2_7, Target.ENGINE, Outcome.NO_FILE_ON_ACTIVE, 1).after());
+        RunView view =
+                window.show(
+                        PlayedRun.of(Example.BAO_2_7, Target.ENGINE, Outcome.REFUSED, 2).ended());
+
+        assertEquals(List.of("1 connection failed", "unconfirmed"), window.words("db/", "bao-0"));
+        assertEquals("unconfirmed", view.nodes().getFirst().word());
+        assertEquals(List.of(new Item("db/", "unconfirmed", Tone.ATTENTION)), Window.rows(view));
+        assertEquals(
+                List.of(new Item("db/", "unconfirmed", Tone.NEUTRAL)), Window.rows(view, false));
+
+        window.board.model().filterProperty().set("docs");
+        assertEquals(List.of("unconfirmed"), window.words("bao-0"));
+    }
+
+    @Test
+    void aStandbyThatLacksTheProgramOfAConnectionIsUnconfirmed() throws Exception {
+        PlayedRun played =
+                PlayedRun.of(Example.BAO_2_7, Target.ENGINE, Outcome.NO_FILE_ON_STANDBY, 1);
+        Window window = new Window("no file");
+        window.read(played.before());
+        window.show(played.ended());
+
+        assertEquals(List.of("unconfirmed", "unconfirmed"), window.words("db/", "bao-1"));
+        assertEquals(List.of("bao-0", "bao-2"), window.greenCards());
+        String tooltip = window.board.runBadge(window.element("bao-1")).orElseThrow().sentence();
+        assertTrue(tooltip.contains("no such file"), tooltip);
+    }
+
+    @Test
+    void aConnectionThatWasDeletedLeavesNoDoubt() throws Exception {
+        PlayedRun played =
+                PlayedRun.of(Example.VAULT_1_20, Target.ENGINE, Outcome.NO_FILE_ON_ACTIVE, 1);
+        Window window = new Window("deleted");
+        window.read(played.before());
+        window.show(checkedAgain(played.ended(), List.of(), ""));
+
+        assertEquals(List.of("done", "done"), window.words("db/", "bao-0"));
+    }
+
+    @Test
+    void aGoodRunKeepsItsGreenAfterACheckWithoutAnswer() throws Exception {
+        PlayedRun played = PlayedRun.of(Example.VAULT_1_20, Target.ENGINE, Outcome.GOOD, 0);
+        Window window = new Window("no answer");
+        window.read(played.before());
+        window.show(checkedAgain(played.ended(), List.of(), "no answer"));
+
+        assertEquals(List.of("done", "done"), window.words("db/", "bao-0"));
     }
 
     @ParameterizedTest
@@ -333,11 +388,16 @@ class EveryRunOnScreenTest {
         }
 
         static List<Item> rows(RunView view) {
+            return rows(view, true);
+        }
+
+        /// @param known false for a past run, of which nothing tells how its mounts are now
+        static List<Item> rows(RunView view, boolean known) {
             return RunRows.of(
                     new RunSituation(
                             view,
-                            false,
-                            true,
+                            !known,
+                            known,
                             true,
                             false,
                             Optional.empty(),
@@ -459,6 +519,13 @@ class EveryRunOnScreenTest {
             }
             if (verdict.word() == Verdict.Word.REFUSED || verdict.word() == Verdict.Word.FAILED) {
                 holds("a refused or failed run has no green", green == 0, verdict.sentence());
+            }
+            if (!cards.isEmpty() && ConnectionResults.of(run).open()) {
+                holds(
+                        "an unchecked connection takes the green from its engine and a node",
+                        !green(element("db/"))
+                                && !run.nodes().stream().allMatch(n -> green(element(n.name()))),
+                        verdict.sentence());
             }
             // After a lost answer, each node may still show the new build. The verdict says so too.
             if (verdict.word() == Verdict.Word.PARTIAL) {

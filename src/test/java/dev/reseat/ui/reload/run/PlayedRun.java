@@ -43,7 +43,8 @@ import java.util.stream.Stream;
 /// @param before the cluster when the run was planned
 /// @param states the run after each event
 /// @param after the cluster as it is read after the verdict, with the failures that the history has then
-record PlayedRun(Assessment before, List<ReloadRun> states, Assessment after) {
+/// @param requests how many were sent, with the resets that check connections
+record PlayedRun(Assessment before, List<ReloadRun> states, Assessment after, int requests) {
     static final String CONNECTION = "main";
     static final String OTHER_CONNECTION = "reports";
 
@@ -68,6 +69,7 @@ record PlayedRun(Assessment before, List<ReloadRun> states, Assessment after) {
         NO_FILE_ON_STANDBY,
         FAILS_TO_INITIALIZE,
         GIVES_NO_SIGN,
+        CONNECTIONS_HIDDEN,
         FAILED,
         REFUSED,
         LOST,
@@ -104,9 +106,10 @@ record PlayedRun(Assessment before, List<ReloadRun> states, Assessment after) {
         switch (outcome) {
             case GOOD -> {}
             case NO_FILE_ON_ACTIVE -> cluster.with(Program.MISSING, "bao-0");
-            case NO_FILE_ON_STANDBY -> cluster.with(Program.MISSING, "bao-1");
+            case NO_FILE_ON_STANDBY -> cluster.with(Program.MISSING, "bao-1").showPrograms();
             case FAILS_TO_INITIALIZE -> cluster.with(Program.FAILS_TO_INITIALIZE, "bao-0");
             case GIVES_NO_SIGN -> cluster.with(Program.GIVES_NO_SIGN, "bao-0");
+            case CONNECTIONS_HIDDEN -> cluster.hideConnections();
             case FAILED -> cluster.refuse(request, new Answer.Failed(500, "it broke", List.of()));
             case REFUSED -> cluster.refuse(request, RecordedCalls.REFUSED);
             case LOST -> cluster.lose(request);
@@ -121,7 +124,8 @@ record PlayedRun(Assessment before, List<ReloadRun> states, Assessment after) {
 
         clock.set(Duration.ofMinutes(1));
         Assessment after = session(cluster, clock, List.of(states.getLast())).read();
-        return new PlayedRun(before, List.copyOf(states), dated(after, clock.now()));
+        return new PlayedRun(
+                before, List.copyOf(states), dated(after, clock.now()), cluster.requests().size());
     }
 
     /// The fake gives every list of mounts the same time, at which the window would take it for older than the run.
