@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 /// @param all the worst result of each connection, the worst first
 /// @param atEachNode the results of all nodes, also those that aren't the worst
 /// @param untold a clause for each engine that may have more connections
-/// @param unreadEngines those engines
+/// @param unreadEngines those engines, except for any that still wait for their check
 public record ConnectionResults(
         List<AtNode> all,
         List<AtNode> atEachNode,
@@ -85,7 +85,9 @@ public record ConnectionResults(
             }
         }
         unchecked.forEach(engine -> untold.add(engine + " (not read after the reload)"));
-        unread.addAll(unchecked);
+        if (run.verdict().isPresent()) {
+            unread.addAll(unchecked);
+        }
         Comparator<AtNode> worstFirst =
                 Comparator.comparing((AtNode r) -> r.result().state())
                         .reversed()

@@ -14,42 +14,60 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The database engines of an ended run with a connection that isn't known to work. A green verdict has none. Pure.
+/// The reloaded database engines with a connection that isn't known to work. Pure.
 ///
 /// @param reasons the first reason of each engine, by the name of the node
 public record UnconfirmedEngines(Map<MountPath, Map<String, String>> reasons) {
     public static UnconfirmedEngines of(ReloadRun run) {
         UnconfirmedEngines found = new UnconfirmedEngines(new LinkedHashMap<>());
-        if (run.verdict().isEmpty()) {
+        if (run.plan().mounts().isEmpty()
+                || (run.connectionChecks().isEmpty() && run.verdict().isEmpty())) {
             return found;
         }
-        ConnectionResults atEnd = ConnectionResults.atEnd(run);
-        Set<Config> wereDown =
-                atEnd.down().stream().map(c -> c.result().connection()).collect(Collectors.toSet());
-        if (wereDown.isEmpty() && !atEnd.open()) {
+        Set<Config> wereDown = wereDown(run);
+        // A later check without an answer takes nothing from a good run.
+        if (wereDown.isEmpty() && !ConnectionResults.atEnd(run).open()) {
             return found;
         }
-        List<String> nodes = run.nodes().stream().map(PlannedNode::name).toList();
         ConnectionResults now = ConnectionResults.of(run);
         for (AtNode at : now.atEachNode()) {
             ConnectionResult result = at.result();
             MountPath engine = result.connection().engine();
-            // A result from before a failover counts for the node that has taken over.
-            List<String> where = nodes.contains(at.node()) ? List.of(at.node()) : nodes;
             if (result.open()) {
-                found.add(engine, where, DownConnections.why(at));
+                found.add(engine, concerned(run, at), DownConnections.why(at));
             } else if (result.state() == ConnectionResult.State.STARTS
                     && wereDown.contains(result.connection())) {
-                found.add(
-                        engine,
-                        where,
-                        Messages.text("run.connection.unconfirmed", result.connection()));
+                String why = Messages.text("run.connection.unconfirmed", result.connection());
+                found.add(engine, concerned(run, at), why);
             }
         }
         for (MountPath engine : now.unreadEngines()) {
-            found.add(engine, nodes, Messages.text("run.connections.unread", engine));
+            found.add(engine, nodes(run), Messages.text("run.connections.unread", engine));
         }
         return found;
+    }
+
+    /// Finds the connections that any check has found down.
+    private static Set<Config> wereDown(ReloadRun run) {
+        return run.connectionChecks().stream()
+                .flatMap(check -> check.results().stream())
+                .filter(ConnectionResult::down)
+                .map(ConnectionResult::connection)
+                .collect(Collectors.toSet());
+    }
+
+    /// Names the node of a result, and the one that has taken over. If the run doesn't have the former, names all its nodes.
+    private static List<String> concerned(ReloadRun run, AtNode result) {
+        if (!nodes(run).contains(result.node())) {
+            return nodes(run);
+        }
+        return run.takenOver()
+                .map(next -> List.of(result.node(), next.node()))
+                .orElse(List.of(result.node()));
+    }
+
+    private static List<String> nodes(ReloadRun run) {
+        return run.nodes().stream().map(PlannedNode::name).toList();
     }
 
     private void add(MountPath engine, List<String> where, String why) {

@@ -176,6 +176,32 @@ class EveryRunOnScreenTest {
     }
 
     @Test
+    void aNodeThatTakesOverAfterTheConnectionsWereCheckedIsUnconfirmed() throws Exception {
+        PlayedRun played = PlayedRun.of(Example.BAO_2_7, Target.ENGINE, Outcome.FAILOVER, 1);
+        Window window = new Window("failover");
+        window.read(played.before());
+        window.show(played.ended());
+
+        assertEquals(List.of("unconfirmed", "unconfirmed"), window.words("db/", "bao-2"));
+    }
+
+    @Test
+    void aConnectionThatOnlyALaterCheckFoundDownMustConnectToo() throws Exception {
+        PlayedRun played = PlayedRun.of(Example.VAULT_1_20, Target.ENGINE, Outcome.GOOD, 0);
+        ConnectionResult down =
+                ConnectionResults.of(played.ended())
+                        .all()
+                        .getFirst()
+                        .result()
+                        .as(ConnectionResult.State.CANNOT_START, "");
+        Window window = new Window("checked twice");
+        window.read(played.before());
+        window.show(startsAgain(checkedAgain(played.ended(), List.of(down), "")));
+
+        assertEquals(List.of("unconfirmed", "unconfirmed"), window.words("db/", "bao-0"));
+    }
+
+    @Test
     void aConnectionThatWasDeletedLeavesNoDoubt() throws Exception {
         PlayedRun played =
                 PlayedRun.of(Example.VAULT_1_20, Target.ENGINE, Outcome.NO_FILE_ON_ACTIVE, 1);
@@ -444,6 +470,14 @@ class EveryRunOnScreenTest {
             Element card = element(path);
             boolean evidence = works(run, mount);
             holds("a green mount has evidence", evidence || !green(card), path);
+            holds(
+                    "an engine loses its green as soon as its connections can't be read",
+                    !green(card)
+                            || run.connectionChecks().stream()
+                                    .noneMatch(c ->
+                                            c.engine().value().equals(path)
+                                                    && !c.untold().isEmpty()),
+                    path);
             holds(
                     "a green cable has evidence",
                     evidence
