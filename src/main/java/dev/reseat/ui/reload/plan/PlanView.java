@@ -105,7 +105,7 @@ public final class PlanView extends VBox {
         below.visibleProperty()
                 .bind(
                         Bindings.createBooleanBinding(
-                                () -> !hidden(scrolled()).isEmpty(),
+                                this::stillHidden,
                                 below.textProperty(),
                                 notices.boundsInParentProperty(),
                                 risks.boundsInParentProperty(),
@@ -134,6 +134,12 @@ public final class PlanView extends VBox {
         CardStack last = risks.isVisible() ? risks : notices;
         boolean cut = riskCount.get() > 0 && last.getBoundsInParent().getMaxY() > edge;
         return cut ? Messages.text("reload.risks", riskCount.get()) : "";
+    }
+
+    /// At the top of the page, the footer's text has the answer. Measuring again there would slow down each new plan.
+    private boolean stillHidden() {
+        String hidden = scroll.getVvalue() == 0 ? below.getText() : hidden(scrolled());
+        return !hidden.isEmpty();
     }
 
     private double scrolled() {
