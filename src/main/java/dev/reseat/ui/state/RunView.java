@@ -20,10 +20,10 @@ import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.CellBadge;
 import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.DownConnections;
+import dev.reseat.ui.text.EngineStates;
 import dev.reseat.ui.text.NodeFact;
 import dev.reseat.ui.text.StatusCounts;
 import dev.reseat.ui.text.Tone;
-import dev.reseat.ui.text.UnconfirmedEngines;
 import dev.reseat.ui.text.VerdictBadge;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
@@ -40,7 +40,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -61,8 +60,7 @@ public record RunView(
         PlanPlaces places,
         List<CellStatus> mounts,
         Damage damage,
-        DownConnections connections,
-        UnconfirmedEngines unconfirmed,
+        EngineStates engines,
         List<NodeFact> nodes,
         boolean worse,
         Optional<PlainSuccess> plain) {
@@ -72,8 +70,7 @@ public record RunView(
                 events,
                 places.in(progress.run()),
                 Damage.of(progress.run()),
-                DownConnections.of(progress.run()),
-                UnconfirmedEngines.of(progress.run()));
+                EngineStates.of(progress.run()));
     }
 
     private RunView(
@@ -81,52 +78,39 @@ public record RunView(
             EventLog events,
             PlanPlaces places,
             Damage damage,
-            DownConnections connections,
-            UnconfirmedEngines unconfirmed) {
+            EngineStates engines) {
         this(
                 progress,
                 events,
                 places,
                 IntStream.range(0, progress.run().plan().mounts().size())
-                        .mapToObj(m -> status(progress.run(), m, connections, unconfirmed))
+                        .mapToObj(m -> status(progress.run(), m, engines))
                         .toList(),
                 damage,
-                connections,
-                unconfirmed,
+                engines,
                 NodeFact.of(progress.run(), damage, places.mounts(), true),
                 isWorse(progress.run()),
                 PlainSuccess.of(progress.run()));
     }
 
-    private static CellStatus status(
-            ReloadRun run, int mount, DownConnections connections, UnconfirmedEngines unconfirmed) {
-        CellStatus own = StatusCounts.ofMount(run, mount).together();
-        MountPath path = run.plan().mounts().get(mount).path();
-        if (connections.byEngine().containsKey(path) && !own.bad()) {
-            return CellStatus.FAILED;
-        }
-        return own.done() && unconfirmed.ofEngine(path).isPresent() ? CellStatus.UNCONFIRMED : own;
+    private static CellStatus status(ReloadRun run, int mount, EngineStates engines) {
+        return engines.of(run, mount)
+                .map(EngineStates.State::status)
+                .orElseGet(() -> StatusCounts.ofMount(run, mount).together());
     }
 
-    /// Returns the badge that a mount has from connections that are down or unconfirmed. Empty if its own state is graver.
-    public Optional<BadgeText> byConnections(int mount) {
-        MountPath path = run().plan().mounts().get(mount).path();
-        Supplier<CellStatus> own = () -> StatusCounts.ofMount(run(), mount).together();
-        return connections
-                .ofEngine(path)
-                .filter(_ -> !own.get().bad())
-                .or(() -> unconfirmed.ofEngine(path).filter(_ -> own.get().done()));
+    /// Returns the state that a mount has from its database connections. Empty if its own state holds.
+    public Optional<EngineStates.State> byConnections(int mount) {
+        return engines.of(run(), mount);
     }
 
     /// Returns the same for one node.
-    public Optional<BadgeText> byConnections(int mount, int node) {
-        MountPath path = run().plan().mounts().get(mount).path();
-        String name = run().nodes().get(node).name();
-        CellStatus own = CellStatus.of(run(), mount, node);
-        return connections
-                .ofEngine(path, name)
-                .filter(_ -> !own.bad())
-                .or(() -> unconfirmed.ofEngine(path, name).filter(_ -> own.done()));
+    public Optional<EngineStates.State> byConnections(int mount, int node) {
+        return engines.of(run(), mount, node);
+    }
+
+    public DownConnections connections() {
+        return engines.down();
     }
 
     /// Returns the badge of a mount at a node. The cells are the record of the run, so they lose their green once the present is worse.
@@ -134,6 +118,7 @@ public record RunView(
         BadgeText cell = CellBadge.of(run(), mount, node);
         boolean outdated = worse && CellStatus.of(run(), mount, node).done();
         return byConnections(mount, node)
+                .map(EngineStates.State::badge)
                 .orElse(outdated ? new BadgeText(cell.word(), Tone.NEUTRAL, cell.why()) : cell);
     }
 
@@ -157,7 +142,7 @@ public record RunView(
         return !damage.none()
                 || worse
                 || run.outage().isPresent()
-                || !connections.all().isEmpty()
+                || !connections().all().isEmpty()
                 || check.map(c -> !c.impaired().isEmpty() || (!c.allWell() && (reported || failed)))
                         .orElse(reported);
     }
@@ -257,11 +242,11 @@ public record RunView(
                 .collect(Collectors.groupingBy(Damage.Place::mount))
                 .forEach((mount, down) -> states.put(mount, down(down)));
         Assessment newer = read.with(states);
-        if (connections.all().isEmpty()) {
+        if (connections().all().isEmpty()) {
             return newer;
         }
         List<FailedReload> broken =
-                connections.all().stream()
+                connections().all().stream()
                         .map(c -> ReloadResults.ofConnection(run(), c.result(), c.node()))
                         .toList();
         return newer.with(newer.failures().withNewer(broken));

@@ -36,8 +36,8 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
     public static List<NodeFact> of(
             ReloadRun run, Damage damage, Map<MountPath, Integer> mounts, boolean known) {
         List<String> unconfirmed = unconfirmed(run);
-        DownConnections connections = DownConnections.of(run);
-        UnconfirmedEngines engines = UnconfirmedEngines.of(run);
+        EngineStates engines = EngineStates.of(run);
+        DownConnections connections = engines.down();
         List<String> names =
                 names(run, damage, connections.all().stream().map(AtNode::node).toList());
         List<NodeFact> facts = new ArrayList<>();
@@ -46,7 +46,7 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
             int down = damage.at(name) + connections.at(name).size();
             StatusCounts counts =
                     n < run.nodes().size()
-                            ? counts(run, n, damage, connections, engines, mounts)
+                            ? counts(run, n, damage, engines, mounts)
                             : onlyDown(run, down);
             if (unconfirmed.contains(name) && counts.together().done()) {
                 counts.unconfirmed();
@@ -137,16 +137,15 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
         return doubts ? UnconfirmedNodes.nodes(run) : List.of();
     }
 
-    /// Counts the cells of a node. A mount that is down replaces its cell, and connections that are down or unconfirmed replace their engine's.
+    /// Counts the cells of a node. A mount that is down replaces its cell, and the state of connections replaces their engine's.
     private static StatusCounts counts(
             ReloadRun run,
             int node,
             Damage damage,
-            DownConnections connections,
-            UnconfirmedEngines engines,
+            EngineStates engines,
             Map<MountPath, Integer> mounts) {
         String name = run.nodes().get(node).name();
-        List<AtNode> broken = connections.at(name);
+        List<AtNode> broken = engines.down().at(name);
         StatusCounts counts = StatusCounts.ofNode(run, node).add(DOWN, broken.size());
         Set<MountPath> replaced = new HashSet<>();
         broken.forEach(c -> replaced.add(DownConnections.engine(c)));
@@ -158,7 +157,12 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
                 }
             }
         }
-        for (MountPath engine : engines.at(name)) {
+        for (MountPath engine : engines.awaited().at(node)) {
+            if (replaced.add(engine)) {
+                counts.add(RELOADING, 1);
+            }
+        }
+        for (MountPath engine : engines.unconfirmed().at(name)) {
             Integer mount = mounts.get(engine);
             if (mount != null && CellStatus.of(run, mount, node).done() && replaced.add(engine)) {
                 counts.add(CellStatus.UNCONFIRMED, 1);

@@ -14,7 +14,7 @@ public final class RunCount {
             return RunName.of(run.plan());
         }
         Cells.Counts cells = run.cells().counts();
-        return Messages.text(
-                "board.stage.done", cells.verified() + cells.unverified(), cells.all());
+        int done = cells.verified() + cells.unverified() - AwaitedEngines.of(run).cells();
+        return Messages.text("board.stage.done", done, cells.all());
     }
 }

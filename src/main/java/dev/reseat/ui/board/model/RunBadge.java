@@ -2,6 +2,7 @@ package dev.reseat.ui.board.model;
 
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.CellStatus;
+import dev.reseat.ui.text.EngineStates;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.StatusCounts;
 
@@ -17,10 +18,8 @@ public record RunBadge(CellStatus standing, BadgeText badge) {
                 new BadgeText(word, together.tone(), mounts.sentence("board.stage.node")));
     }
 
-    /// Creates the state of an engine with connections that are down or unconfirmed.
-    static RunBadge ofEngine(BadgeText connections) {
-        boolean down = connections.tone() == CellStatus.DOWN.tone();
-        return new RunBadge(down ? CellStatus.FAILED : CellStatus.UNCONFIRMED, connections);
+    static RunBadge ofEngine(EngineStates.State state) {
+        return new RunBadge(state.status(), state.badge());
     }
 
     /// Returns the state alone. A count of what is done stays, because *not reloaded* would deny it.

@@ -75,7 +75,7 @@ record RunOnBoard(RunView view, RunRows rows) {
                 pointed.orElse(null) instanceof Element.OfNode node
                         ? view.connections().ofEngine(path, nameInRun(node))
                         : view.connections().ofEngine(path);
-        return down.map(RunBadge::ofEngine);
+        return down.map(badge -> new RunBadge(CellStatus.FAILED, badge));
     }
 
     private String nameInRun(Element.OfNode node) {
@@ -211,15 +211,16 @@ record RunOnBoard(RunView view, RunRows rows) {
         }
         StatusCounts cells = StatusCounts.ofNode(run(), number);
         if (node.counts().together() == CellStatus.UNCONFIRMED) {
-            Optional<String> engine = view.unconfirmed().why(node.name());
+            Optional<String> engine = view.engines().unconfirmed().why(node.name());
             if (engine.isPresent()) {
                 return engine.get();
             }
             cells.unconfirmed();
         }
         CellStatus worst = cells.together();
-        String all = cells.sentence("board.stage.node");
-        if (worst == CellStatus.VERIFIED || !worst.begun()) {
+        boolean awaits = !view.engines().awaited().at(number).isEmpty();
+        String all = (awaits ? node.counts() : cells).sentence("board.stage.node");
+        if (worst == CellStatus.VERIFIED || !worst.begun() || (awaits && worst.done())) {
             return all;
         }
         return IntStream.range(0, view.mounts().size())

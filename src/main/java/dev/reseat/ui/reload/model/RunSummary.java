@@ -10,6 +10,7 @@ import dev.reseat.reload.state.StepReports;
 import dev.reseat.reload.state.StepState;
 import dev.reseat.text.Plurals;
 import dev.reseat.ui.state.RunView;
+import dev.reseat.ui.text.AwaitedEngines;
 import dev.reseat.ui.text.CellBadge;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.plugins.PluginBuild;
@@ -90,7 +91,8 @@ public final class RunSummary {
     public static String placeKey(ReloadRun run) {
         boolean reloads =
                 run.steps().get(run.currentStep()) instanceof StepState.Out
-                        || run.cells().counts().reloading() > 0;
+                        || run.cells().counts().reloading() > 0
+                        || AwaitedEngines.of(run).cells() > 0;
         return reloads ? "run.step.place" : "run.step.place.checking";
     }
 

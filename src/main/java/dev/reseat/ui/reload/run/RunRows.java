@@ -13,9 +13,9 @@ import dev.reseat.reload.state.StepState;
 import dev.reseat.ui.reload.model.RunSituation;
 import dev.reseat.ui.reload.model.RunSummary;
 import dev.reseat.ui.reload.plan.MountList.Item;
-import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.CellBadge;
 import dev.reseat.ui.text.CellStatus;
+import dev.reseat.ui.text.EngineStates;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.answer.Answer;
@@ -90,10 +90,10 @@ final class RunRows {
                             now.run().plan().choice(), now.run().plan().mounts().get(mount));
             return new Item(path, runs.label(), Tone.NEUTRAL);
         }
-        Optional<BadgeText> connections = now.view().byConnections(mount);
+        Optional<EngineStates.State> connections = now.view().byConnections(mount);
         if (connections.isPresent()) {
             return now.known()
-                    ? new Item(path, connections.get().word(), state.tone())
+                    ? new Item(path, connections.get().badge().word(), state.tone())
                     : new Item(path, state.word(), Tone.NEUTRAL);
         }
         return new Item(

@@ -26,6 +26,7 @@ import dev.reseat.ui.board.model.RunBadge;
 import dev.reseat.ui.mounts.MountRow;
 import dev.reseat.ui.mounts.MountsModel;
 import dev.reseat.ui.reload.model.RunSituation;
+import dev.reseat.ui.reload.model.RunSummary;
 import dev.reseat.ui.reload.plan.MountList.Item;
 import dev.reseat.ui.reload.run.PlayedRun.Outcome;
 import dev.reseat.ui.reload.run.PlayedRun.Target;
@@ -35,6 +36,7 @@ import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.table.TableData;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.NodeFact;
+import dev.reseat.ui.text.RunCount;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.ui.text.VerdictBadge;
 import dev.reseat.vault.address.Namespace;
@@ -125,6 +127,34 @@ class EveryRunOnScreenTest {
         assertTrue(window.elements(Element::part).allMatch(e -> e.problem().isEmpty()));
         assertEquals("", window.stateInTable("db/ › main"));
         assertEquals(List.of("reachable · 2.7.2"), window.words("bao-0"));
+    }
+
+    @Test
+    void anEngineReloadsUntilItsConnectionsAreChecked() throws Exception {
+        PlayedRun played = PlayedRun.of(Example.VAULT_1_20, Target.ENGINE, Outcome.GOOD, 0);
+        int checked =
+                (int) played.states().stream().filter(r -> r.connectionChecks().isEmpty()).count();
+        Window window = new Window("awaited");
+        window.read(played.before());
+
+        RunView view = window.show(played.states().get(checked - 1));
+        assertEquals(1, view.run().cells().counts().unverified());
+        assertEquals(
+                List.of("reloading", "reloading", "reloading"),
+                window.words("database", "db/", "bao-0"));
+        assertEquals(List.of(new Item("db/", "reloading", Tone.ACCENT)), Window.rows(view));
+        assertEquals(
+                "The engine responds. Reseat hasn’t checked its connections yet.",
+                view.cell(0, 0).why());
+        assertEquals(
+                "reloading: 0 of 1 mounts done.",
+                window.board.runBadge(window.element("bao-0")).orElseThrow().sentence());
+        assertEquals("0 of 1 done", RunCount.progress(view.run()));
+        assertEquals("Reloading on bao-0", RunSummary.place(view.run()));
+
+        view = window.show(played.states().get(checked));
+        assertEquals(List.of("done", "done", "done"), window.words("database", "db/", "bao-0"));
+        assertEquals("1 of 1 done", RunCount.progress(view.run()));
     }
 
     /// That its plugin starts doesn't end the failure of a connection.
@@ -469,6 +499,10 @@ class EveryRunOnScreenTest {
             String path = run.plan().mounts().get(mount).path().value();
             Element card = element(path);
             boolean evidence = works(run, mount);
+            holds(
+                    "a mount that is done everywhere stops reloading",
+                    !evidence || !word(card).equals("reloading"),
+                    path);
             holds("a green mount has evidence", evidence || !green(card), path);
             holds(
                     "an engine loses its green as soon as its connections can't be read",
@@ -598,9 +632,20 @@ class EveryRunOnScreenTest {
             return (state instanceof CellState.Verified || state instanceof CellState.Unverified)
                     && (run.verdict().isEmpty()
                             || run.confirmed(new ReloadEvent.CellRef(mount, node)))
+                    && !awaitsConnections(run, mount, node)
                     && down(run)
                             .filter(c -> c.node().equals(name))
                             .noneMatch(c -> c.result().connection().engine().equals(path));
+        }
+
+        /// An engine responds before anything has opened its connections.
+        private static boolean awaitsConnections(ReloadRun run, int mount, int node) {
+            PlannedNode planned = run.nodes().get(node);
+            boolean ownCheck = planned.unseen() == null && !run.plan().followsActive();
+            return run.verdict().isEmpty()
+                    && run.plan().mounts().get(mount).hasConnections()
+                    && run.connectionChecks().stream()
+                            .noneMatch(c -> !ownCheck || c.node().equals(planned.name()));
         }
 
         private void holds(String law, boolean holds, String about) {
