@@ -88,7 +88,7 @@ class CloseWindowTest {
         });
         press("#reload-review");
         press("#reload-confirm-send");
-        Eyes.until("the request is out", () -> server.reloads() == 1);
+        Eyes.until("the request is out", () -> server.reloads() == 1 && program.showsRequestOut());
     }
 
     private static Stage stage() {

@@ -61,7 +61,7 @@ class DetachedRunTest {
             reload.review();
             reload.send("");
         });
-        until(() -> server.reloads() == 1);
+        until(() -> server.reloads() == 1 && program.showsRequestOut());
         return stages().getFirst();
     }
 

@@ -6,7 +6,9 @@ import dev.reseat.fakes.FakeKeychain;
 import dev.reseat.profile.Defaults;
 import dev.reseat.profile.Directories;
 import dev.reseat.profile.Keychain;
+import dev.reseat.reload.state.StepState;
 import dev.reseat.tunnel.Tunnels;
+import dev.reseat.ui.reload.model.ReloadState;
 import dev.reseat.ui.window.WindowModel;
 import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.answer.Part;
@@ -81,6 +83,13 @@ final class OpenProgram {
         return seen.map(Assessment::snapshot)
                 .filter(s -> s.complete() && !(s.everywhere() instanceof Part.Awaited<?>))
                 .isPresent();
+    }
+
+    /// Returns true once the window knows that a request is out, which may be later than the server. Until then, closing it
+    /// asks about that request. FX thread only.
+    boolean showsRequestOut() {
+        return app.reload().stateProperty().get() instanceof ReloadState.Running(var view)
+                && view.run().steps().contains(new StepState.Out());
     }
 
     static List<Stage> stages() {
