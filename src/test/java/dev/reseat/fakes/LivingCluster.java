@@ -101,6 +101,7 @@ public final class LivingCluster extends PartialCluster {
     private boolean tokenEnded;
     private boolean listsEachNode;
     private boolean reporting;
+    private NodeRole standby = NodeRole.STANDBY;
     private boolean datesNodes;
     private List<Report> reports = List.of();
     private int silentProbes;
@@ -440,6 +441,12 @@ public final class LivingCluster extends PartialCluster {
     /// Lets every node report on the last global reload, as those of Vault Enterprise do.
     public synchronized LivingCluster reporting() {
         reporting = true;
+        return this;
+    }
+
+    /// Lets the standbys of Vault Enterprise run plugins.
+    public synchronized LivingCluster withPerformanceStandbys() {
+        standby = NodeRole.PERFORMANCE_STANDBY;
         return this;
     }
 
@@ -786,10 +793,7 @@ public final class LivingCluster extends PartialCluster {
                         troubles.getOrDefault(n, UnaryOperator.identity())
                                 .apply(
                                         Example.node(
-                                                n,
-                                                n.equals(active)
-                                                        ? NodeRole.ACTIVE
-                                                        : NodeRole.STANDBY)))
+                                                n, n.equals(active) ? NodeRole.ACTIVE : standby)))
                 .toList();
     }
 

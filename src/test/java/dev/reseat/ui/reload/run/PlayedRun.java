@@ -21,6 +21,7 @@ import dev.reseat.reload.execute.Runner;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.session.ChoiceBuilder;
 import dev.reseat.session.Session;
+import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.Mount;
@@ -54,6 +55,7 @@ record PlayedRun(Assessment before, List<ReloadRun> states, Assessment after, in
         SAME_BINARY,
         PLUGIN,
         ENGINE,
+        ENGINE_NODE_BY_NODE,
         ENGINE_AND_MOUNTS,
         CONNECTIONS,
         /// With a pin, on a server that has pins.
@@ -141,7 +143,7 @@ record PlayedRun(Assessment before, List<ReloadRun> states, Assessment after, in
         LivingCluster cluster = new LivingCluster(traits, 2, clock).listingEachNode().datingNodes();
         cluster.handOver();
         switch (target) {
-            case ENGINE, ENGINE_AND_MOUNTS -> {
+            case ENGINE, ENGINE_NODE_BY_NODE, ENGINE_AND_MOUNTS -> {
                 cluster.addConnection(CONNECTION, Plans.NEW);
                 cluster.addConnection(OTHER_CONNECTION, Plans.OLD);
             }
@@ -158,7 +160,9 @@ record PlayedRun(Assessment before, List<ReloadRun> states, Assessment after, in
             case REMOVAL -> cluster.showSources();
             case MOVE, MOVE_NODE_BY_NODE, SAME_BINARY -> {}
         }
-        return traits.equals(Example.ENTERPRISE) ? cluster.reporting() : cluster;
+        return traits.equals(Example.ENTERPRISE)
+                ? cluster.reporting().withPerformanceStandbys()
+                : cluster;
     }
 
     private static Session session(
@@ -176,6 +180,12 @@ record PlayedRun(Assessment before, List<ReloadRun> states, Assessment after, in
         ReloadTarget all =
                 new ReloadTarget.OfMounts(
                         now.snapshot().mounts().stream().map(Mount::path).toList());
+        ReloadTarget engine = new ReloadTarget.OfMounts(List.of(LivingCluster.ENGINE));
+        List<NodeAddress> nodes =
+                Example.threeNodes().stream()
+                        .filter(n -> n.active() || traits.standbysCanCrash())
+                        .map(Node::asked)
+                        .toList();
         String version = Plans.NEW.version();
         return switch (target) {
             case MOVE -> Plans.moving(new ReloadChoice(all, scope, Pace.CAREFUL), version);
@@ -184,10 +194,7 @@ record PlayedRun(Assessment before, List<ReloadRun> states, Assessment after, in
                             all,
                             ReloadScope.LOCAL,
                             Pace.CAREFUL,
-                            Example.threeNodes().stream()
-                                    .filter(n -> n.active() || traits.standbysCanCrash())
-                                    .map(Node::asked)
-                                    .toList(),
+                            nodes,
                             version,
                             true,
                             ReloadChoice.Pinning.KEEP);
@@ -197,11 +204,9 @@ record PlayedRun(Assessment before, List<ReloadRun> states, Assessment after, in
                             new ReloadTarget.OfPlugin(PluginType.SECRET, "docs"),
                             scope,
                             Pace.TOGETHER);
-            case ENGINE ->
-                    new ReloadChoice(
-                            new ReloadTarget.OfMounts(List.of(LivingCluster.ENGINE)),
-                            scope,
-                            Pace.CAREFUL);
+            case ENGINE -> new ReloadChoice(engine, scope, Pace.CAREFUL);
+            case ENGINE_NODE_BY_NODE ->
+                    new ReloadChoice(engine, ReloadScope.LOCAL, Pace.CAREFUL, nodes, null);
             case CONNECTIONS, PINNED_CONNECTIONS ->
                     ChoiceBuilder.of(
                             new ReloadTarget.Connections(
