@@ -195,6 +195,12 @@ abstract class ReadingLogs {
             StartResult.Begun running = operator.start(plan, journal, _ -> {});
             Await.until(
                     "the reload has begun", () -> !active.pluginProcesses().containsAll(before));
+            if (logs) {
+                // The node logs the end of that process later, and SIGTERM could cut the line off.
+                Await.until(
+                        "the log is read",
+                        () -> !journal.events(ReloadEvent.Logged.class).isEmpty());
+            }
 
             handover.of(cluster, active);
 
