@@ -2,12 +2,17 @@ package dev.reseat.client;
 
 import static dev.reseat.client.AnsweringCluster.connection;
 import static dev.reseat.client.AnsweringCluster.data;
+import static dev.reseat.client.AnsweringCluster.mount;
 import static dev.reseat.client.AnsweringCluster.mounts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.PluginUsers;
 import dev.reseat.vault.snapshot.PluginUsers.Users;
 import dev.reseat.vault.traits.Product;
@@ -107,5 +112,45 @@ class PluginUsersTest {
         assertEquals(List.of(), users(now, "oracle v1.0.0").running());
         assertEquals("the token lacks list on db/config", users(now, "oracle v1.0.0").unknown());
         assertEquals("", users(now, "docs v1.0.0").unknown());
+    }
+
+    @Test
+    void aBuiltinOfAnotherNamespaceNeedsTheVersionThatItIsSetTo() {
+        cluster.one.put("team1 sys/mounts", data(mount("own/", "v2.0.0", "v2.7.2+builtin")));
+        assertEquals(List.of("team1/own/"), users(cluster.read(), "docs v2.0.0").needing());
+    }
+
+    @Test
+    void onlyTheTableThatCouldUseAPluginCountsAsUnread() {
+        cluster.one.put("team1 sys/auth", AnsweringCluster.error(500, "broken"));
+        ClusterSnapshot snapshot = cluster.read().snapshot();
+        assertEquals(List.of(), snapshot.unreadElsewhere(PluginType.SECRET));
+        assertLinesMatch(
+                List.of("team1 \\(.*broken.*\\)"), snapshot.unreadElsewhere(PluginType.AUTH));
+    }
+
+    @Test
+    void aStandbyWithoutAnswerLeavesNoSettingUnread() {
+        cluster.two.put("team1 sys/mounts", AnsweringCluster.error(500, "broken"));
+        assertEquals(List.of(), cluster.read().snapshot().unreadElsewhere(PluginType.SECRET));
+    }
+
+    @Test
+    void theConnectionsOfAnotherNamespaceAreUnreadIfItHasAnEngine() {
+        assertEquals(List.of(), cluster.read().snapshot().unreadElsewhere(PluginType.DATABASE));
+        cluster.one.put("team1 sys/mounts", mounts("v1.0.0", "v1.0.0"));
+        assertEquals(
+                List.of("team1/db/"),
+                cluster.read().snapshot().unreadElsewhere(PluginType.DATABASE));
+    }
+
+    @Test
+    void insideAChildNamespaceTheMountsOfTheRootAreNamedWithIt() {
+        try (HttpCluster root = cluster.one.cluster(Product.OPENBAO, "2.7.2")) {
+            Assessment inside =
+                    Assessment.of(
+                            PlayedCluster.last((HttpCluster) root.in(new Namespace("team1"))));
+            assertEquals(List.of("own/", "root/docs/"), users(inside, "docs v1.0.0").running());
+        }
     }
 }

@@ -17,6 +17,7 @@ import dev.reseat.fakes.EndedRuns;
 import dev.reseat.fakes.Plans;
 import dev.reseat.real.fixtures.CatalogWork;
 import dev.reseat.real.fixtures.Operator;
+import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Verdict;
@@ -31,6 +32,7 @@ import dev.reseat.servers.PluginFile;
 import dev.reseat.servers.RealPlugins;
 import dev.reseat.servers.RealServer;
 import dev.reseat.servers.ServerApi;
+import dev.reseat.servers.ServerSetUp;
 import dev.reseat.servers.Steering;
 import dev.reseat.servers.VaultBinary;
 import dev.reseat.vault.plugins.Mount;
@@ -154,6 +156,29 @@ class CatalogEntriesRealTest {
             verified(operator, operator.plan(Plans.choice(back)));
 
             ownEnginesStay(server, operator);
+        }
+    }
+
+    @Test
+    void aRemovalSeesABuiltinOfAChildNamespaceThatIsSetToItsVersion() {
+        try (DevServer server = DevServer.start("child");
+                Operator operator = Operator.at(server)) {
+            server.api().post("sys/namespaces/team", Map.of()).ok();
+            ServerSetUp team = new ServerSetUp(server.api().in("team"));
+            team.mountBuiltin("keys", "transit");
+            PluginFile transit = new PluginFile("secret", "transit", old.version(), old.file());
+            server.install(transit);
+            ReloadPlan unused = operator.plan(change(removal(transit)));
+            assertEquals(
+                    List.of(),
+                    unused.checks().stream()
+                            .filter(c -> c.level() == Check.Level.WARNING)
+                            .toList());
+
+            team.tune("keys", transit.version());
+            String stop = operator.run(unused).stopped().orElseThrow().why();
+            assertTrue(stop.contains("in use by team/keys/"), stop);
+            assertHas(operator.plan(change(removal(transit))), Code.VERSION_IN_USE, "team/keys/");
         }
     }
 

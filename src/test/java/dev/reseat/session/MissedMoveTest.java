@@ -16,6 +16,7 @@ import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.MissedMoves;
 import dev.reseat.vault.snapshot.MissedVersion;
+import dev.reseat.vault.snapshot.OtherTables;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,7 +53,14 @@ class MissedMoveTest {
                 .withExternal(
                         Example.known(
                                 new ExternalMounts(
-                                        rows, List.of(), Map.of(), 0, Set.of(), hosts, moves)));
+                                        rows,
+                                        List.of(),
+                                        Map.of(),
+                                        0,
+                                        Set.of(),
+                                        hosts,
+                                        moves,
+                                        OtherTables.NONE)));
     }
 
     @Test

@@ -15,6 +15,7 @@ import dev.reseat.vault.snapshot.ExternalMounts.Row;
 import dev.reseat.vault.snapshot.MissedMoves;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.snapshot.OtherTables;
 import dev.reseat.vault.traits.ServerTraits;
 import dev.reseat.vault.traits.ServerTraits.Standbys;
 import dev.reseat.wave.Lanes;
@@ -25,8 +26,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
@@ -51,6 +54,9 @@ public final class ExternalMountsReader {
 
     /// The accessor of each row for which the server reports one.
     private final Map<Row, String> accessors = new ConcurrentHashMap<>();
+
+    /// The tables of secrets engines and auth methods, as each node has given them.
+    private final Map<Place, List<Part<List<Mount>>>> given = new ConcurrentHashMap<>();
 
     private record Place(Node node, Namespace namespace) {}
 
@@ -86,16 +92,20 @@ public final class ExternalMountsReader {
         List<Node> asked = asked(nodes);
         Map<Namespace, List<Row>> rows = new TreeMap<>();
         Namespace here = connection.namespace();
+        Set<String> unlistedNamespaces = new TreeSet<>();
         Set<Namespace> found;
         try (Wave wave = new Wave()) {
             var own = wave.start(() -> rows(List.of(here), asked, tables));
             var reach =
-                    wave.start(
-                            () -> new NamespacesInReach(connection, gaps, forbidden).find(traits));
+                    wave.start(() ->
+                            new NamespacesInReach(connection, unlistedNamespaces, forbidden)
+                                    .find(traits));
             found = reach.get();
             rows.putAll(own.get());
         }
-        rows.putAll(rows(found.stream().filter(n -> !n.equals(here)).toList(), asked, tables));
+        gaps.addAll(unlistedNamespaces);
+        List<Namespace> others = found.stream().filter(n -> !n.equals(here)).toList();
+        rows.putAll(rows(others, asked, tables));
         List<Row> all =
                 rows.values().stream()
                         .flatMap(List::stream)
@@ -108,7 +118,42 @@ public final class ExternalMountsReader {
                 0,
                 forbidden,
                 hosts(asked, nodes),
-                moves);
+                moves,
+                otherTables(others, asked, unlistedNamespaces));
+    }
+
+    /// Takes the tables of the active node, because a standby can miss a change of a setting.
+    private OtherTables otherTables(
+            List<Namespace> others, List<Node> asked, Set<String> unlistedNamespaces) {
+        Node node = asked.stream().filter(Node::active).findFirst().orElse(asked.getFirst());
+        List<OtherTables.Listed> mounts = new ArrayList<>();
+        List<OtherTables.Unread> unread = new ArrayList<>();
+        for (Namespace namespace : others) {
+            List<Part<List<Mount>>> both = given.get(new Place(node, namespace));
+            for (boolean auth : List.of(false, true)) {
+                Part<List<Mount>> table =
+                        both == null ? new Part.Awaited<>() : both.get(auth ? 1 : 0);
+                table.known().stream()
+                        .flatMap(List::stream)
+                        .filter(OtherTables::mayNeedCatalog)
+                        .forEach(m ->
+                                mounts.add(
+                                        new OtherTables.Listed(
+                                                new MountLocation(namespace, m.path()), m)));
+                whyUnread(node, table)
+                        .ifPresent(why -> unread.add(new OtherTables.Unread(namespace, auth, why)));
+            }
+        }
+        return new OtherTables(mounts, unread, List.copyOf(unlistedNamespaces));
+    }
+
+    private Optional<String> whyUnread(Node node, Part<?> table) {
+        return switch (table) {
+            case Part.Known<?> _ -> Optional.empty();
+            case Part.Partial<?> p -> Optional.of(p.why().brief());
+            case Part.Unreadable<?> u -> Optional.of(u.why().brief());
+            case Part.Awaited<?> _ -> Optional.of(unlisted.getOrDefault(node.asked(), "no answer"));
+        };
     }
 
     /// Removes the rows of standbys whose accessor the active node has at another path.
@@ -150,7 +195,9 @@ public final class ExternalMountsReader {
                     if (skipped.containsKey(place.node().asked())) {
                         return List.of();
                     }
-                    return tables.apply(place).stream().flatMap(t -> rows(place, t)).toList();
+                    List<Part<List<Mount>>> both = tables.apply(place);
+                    given.put(place, both);
+                    return both.stream().flatMap(t -> rows(place, t)).toList();
                 };
         // Each place has two lists.
         return new Lanes(Lanes.PER_NODE / 2)

@@ -114,7 +114,8 @@ final class MountProbes {
                 unprobed,
                 listed.forbidden(),
                 listed.hosts(),
-                listed.missedMoves());
+                listed.missedMoves(),
+                listed.others());
     }
 
     private Row newest(Row row) {

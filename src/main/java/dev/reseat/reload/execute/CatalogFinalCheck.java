@@ -87,16 +87,27 @@ final class CatalogFinalCheck {
             return Stop.checkFailed("Not sent, because the final check couldn’t read the mounts.");
         }
         Assessment now = Assessment.of(read.get().orElseThrow());
-        if (plan.traits().namespaces() && !plan.says(Check.Code.USES_UNREAD)) {
-            AtomicReference<AllNamespaces> all = new AtomicReference<>(AllNamespaces.AWAITED);
-            cluster.readAllNamespaces(all::set, () -> false);
-            now = now.with(all.get());
-        }
         return new RemovalChecks(now, entry)
                 .all().stream()
                         .filter(check -> !plan.checks().contains(check))
                         .findFirst()
+                        .or(() -> useInUnread(cluster, now, entry))
                         .map(check -> forbidden("Not sent after the final check. " + check.text()));
+    }
+
+    /// Tries all namespaces, because a snapshot reads only so many. Only a use stops the removal: the plan has warned of what
+    /// stays unread.
+    private static Optional<Check> useInUnread(
+            Cluster cluster, Assessment now, CatalogEntry entry) {
+        ClusterSnapshot snapshot = now.snapshot();
+        // The reading could use up a limited token.
+        if (snapshot.limitedToken() || snapshot.external().others().unlisted().isEmpty()) {
+            return Optional.empty();
+        }
+        AtomicReference<AllNamespaces> all = new AtomicReference<>(AllNamespaces.AWAITED);
+        cluster.readAllNamespaces(all::set, () -> false);
+        return new RemovalChecks(now.with(all.get()), entry)
+                .all().stream().filter(check -> check.level() == Check.Level.STOP).findFirst();
     }
 
     private static Stop forbidden(String why) {

@@ -196,7 +196,9 @@ record ConnectionChecks(
                         .map(DatabaseConnection::label)
                         .toList();
         boolean more =
-                plan.traits().namespaces() || databases.cut() || !databases.closed().isEmpty();
+                !snapshot.unreadElsewhere(PluginType.DATABASE).isEmpty()
+                        || databases.cut()
+                        || !databases.closed().isEmpty();
         if (!others.isEmpty() || more) {
             found.warn(
                     RiskKind.HITS_OTHERS,

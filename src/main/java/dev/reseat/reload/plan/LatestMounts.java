@@ -12,11 +12,12 @@ import dev.reseat.vault.plugins.Versions;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
-import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.NextStart;
+import dev.reseat.vault.snapshot.OtherTables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Rules for mounts that are set to `latest`, and so start the highest version in the catalog.
@@ -34,13 +35,18 @@ public final class LatestMounts {
                         .filter(top ->
                                 Versions.LOWEST_FIRST.compare(top.build().version(), version) >= 0)
                         .isEmpty();
+        ClusterSnapshot snapshot = now.snapshot();
         List<String> mounts =
-                now.mounts().stream()
-                        .filter(a ->
-                                a.mount().followsLatest()
-                                        && a.mount().path().type() == type
-                                        && a.mount().plugin().equals(name))
-                        .map(a -> a.location().seenFrom(now.snapshot().namespace()))
+                Stream.concat(
+                                now.mounts().stream()
+                                        .map(a -> new OtherTables.Listed(a.location(), a.mount())),
+                                snapshot.otherMounts())
+                        .filter(m ->
+                                m.mount().followsLatest()
+                                        && m.mount().path().type() == type
+                                        && m.mount().plugin().equals(name))
+                        .map(m -> m.location().seenFrom(snapshot.namespace()))
+                        .distinct()
                         .toList();
         if (!highest) {
             return Optional.empty();
@@ -56,36 +62,34 @@ public final class LatestMounts {
                                     one ? "it starts" : "they start",
                                     version));
         }
-        List<String> unread = new ArrayList<>(unread(now, type, name));
-        ClusterSnapshot snapshot = now.snapshot();
-        Part<List<Mount>> table = type == PluginType.AUTH ? snapshot.auths() : snapshot.secrets();
-        if (snapshot.traits().takesLatest()
-                && type != PluginType.DATABASE
-                && !(table instanceof Part.Known<?>)) {
-            unread.addFirst("all mounts here");
-        }
+        List<String> unread = unread(snapshot, type, name);
         if (!unread.isEmpty()) {
             sentences.add(
-                    "Reseat hasn’t read the setting of %s. Mounts that are set to latest start %s by themselves."
-                            .formatted(Plurals.some(unread), version));
+                    "Mounts that are set to latest start %s by themselves, and Reseat hasn’t read all mounts. Unread: %s."
+                            .formatted(version, Plurals.some(unread)));
         }
         return Optional.of(String.join(" ", sentences)).filter(text -> !text.isEmpty());
     }
 
-    /// Names the plugin's mounts in other namespaces, of which only the running build is known.
-    private static List<String> unread(Assessment now, PluginType type, String name) {
-        ClusterSnapshot snapshot = now.snapshot();
-        if (now.all().isPresent() || !snapshot.traits().takesLatest()) {
+    /// Names the namespaces that are known to have unread mounts, if one of those could be set to `latest`.
+    private static List<String> unread(ClusterSnapshot snapshot, PluginType type, String name) {
+        if (!snapshot.traits().takesLatest() || type == PluginType.DATABASE) {
             return List.of();
         }
-        return snapshot.external().rows().stream()
-                .filter(r -> r.mount().path().type() == type && r.plugin().equals(name))
-                .map(ExternalMounts.Row::mount)
-                .filter(m -> !m.namespace().equals(snapshot.namespace()))
-                .distinct()
-                .sorted()
-                .map(m -> m.seenFrom(snapshot.namespace()))
-                .toList();
+        List<String> unread = new ArrayList<>();
+        Part<List<Mount>> table = type == PluginType.AUTH ? snapshot.auths() : snapshot.secrets();
+        if (!(table instanceof Part.Known<?>)) {
+            unread.add("this namespace");
+        }
+        boolean first =
+                snapshot.catalog()
+                        .known()
+                        .filter(c -> c.versions(type, name).isEmpty())
+                        .isPresent();
+        if (!first) {
+            unread.addAll(snapshot.external().others().unread(type));
+        }
+        return unread;
     }
 
     /// Drops the version from a choice if all its mounts reach it through `latest`, so that their setting stays.

@@ -12,7 +12,6 @@ import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginType;
-import dev.reseat.vault.snapshot.AllNamespaces;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.PluginUsers;
@@ -93,32 +92,20 @@ public final class RemovalChecks {
                     Code.MOUNTS_PARTLY_READ,
                     "Your token may not list all mounts. " + danger);
         }
-        if (snapshot.traits().namespaces()
-                && assessment.all().filter(RemovalChecks::whole).isEmpty()) {
+        List<String> elsewhere = snapshot.unreadElsewhere(entry.type());
+        if (!elsewhere.isEmpty() && entry.type() != PluginType.DATABASE) {
             add(
                     Level.WARNING,
                     Code.USES_UNREAD,
-                    "Reseat hasn’t read which versions all other mounts are set to. " + danger);
+                    "A mount that Reseat hasn’t read may be set to %s, and couldn’t start again. Unread: %s."
+                            .formatted(entry.label(), Plurals.some(elsewhere)));
         }
-    }
-
-    private static boolean whole(AllNamespaces all) {
-        return all.tree()
-                        .known()
-                        .filter(t -> t.top().root() && t.closed().isEmpty() && !t.cut())
-                        .isPresent()
-                && all.namespaces().stream()
-                        .allMatch(n ->
-                                n.secrets() instanceof Part.Known<?>
-                                        && n.auths() instanceof Part.Known<?>);
     }
 
     private void unreadConnections() {
         List<String> places = new ArrayList<>();
         snapshot.unreadEngines().stream().map(MountPath::value).forEach(places::add);
-        if (snapshot.traits().namespaces()) {
-            places.add("another namespace");
-        }
+        places.addAll(snapshot.unreadElsewhere(PluginType.DATABASE));
         if (!places.isEmpty()) {
             add(
                     Level.WARNING,
@@ -128,8 +115,8 @@ public final class RemovalChecks {
         }
     }
 
-    private static String names(Collection<MountLocation> mounts) {
-        return Plurals.some(mounts.stream().map(MountLocation::fullPath).toList());
+    private String names(Collection<MountLocation> mounts) {
+        return Plurals.some(mounts.stream().map(m -> m.seenFrom(snapshot.namespace())).toList());
     }
 
     private void add(Level level, Code code, String text) {

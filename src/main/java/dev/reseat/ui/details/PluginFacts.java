@@ -16,9 +16,9 @@ import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountBadge;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.RawJsonTopic;
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Mount;
-import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginType;
@@ -47,6 +47,7 @@ import java.util.stream.Stream;
 /// @param versioned true if the server can keep a new version beside the others
 record PluginFacts(
         DetailsTarget.OfPlugin plugin,
+        Namespace namespace,
         BadgeText badge,
         String pin,
         List<Version> versions,
@@ -85,7 +86,7 @@ record PluginFacts(
         /// Names the users that the card doesn't list as its mounts. The server may not have reported that they run it.
         List<String> unlisted() {
             Set<String> listed =
-                    running.stream().map(a -> a.location().fullPath()).collect(toSet());
+                    running.stream().map(a -> a.mount().path().value()).collect(toSet());
             return users.running().stream().filter(name -> !listed.contains(name)).toList();
         }
     }
@@ -119,6 +120,7 @@ record PluginFacts(
         return Optional.of(
                 new PluginFacts(
                         plugin,
+                        assessment.snapshot().namespace(),
                         rows.isEmpty() && unnamed(mounts)
                                 ? new BadgeText(Messages.text("board.unnamed"), Tone.NEUTRAL, "")
                                 : badge(rows, catalog.isPresent()),
@@ -309,7 +311,7 @@ record PluginFacts(
         Map<String, Evidence> weaker = new HashMap<>();
         version.users().mounts().stream()
                 .filter(a -> a.mount().running() == null)
-                .forEach(a -> weaker.put(a.location().fullPath(), Evidence.INFERRED));
+                .forEach(a -> weaker.put(a.location().seenFrom(namespace), Evidence.INFERRED));
         for (DatabaseConnection c : connections.connections()) {
             if (connections.hasFailed(c)) {
                 weaker.put(c.label(), Evidence.FAILED);
@@ -321,11 +323,11 @@ record PluginFacts(
                 .collect(groupingBy(name -> weaker.getOrDefault(name, Evidence.REPORTED)));
     }
 
-    private static TextLine possibleUsers(Users users) {
+    private TextLine possibleUsers(Users users) {
         if (users.perhaps().isEmpty() && !users.unknown().isEmpty()) {
             return TextLine.muted(Messages.text("details.plugin.unknown", users.unknown()));
         }
-        List<String> paths = users.perhaps().stream().map(MountLocation::fullPath).toList();
+        List<String> paths = users.perhaps().stream().map(m -> m.seenFrom(namespace)).toList();
         return names("details.plugin.perhaps", paths);
     }
 

@@ -9,6 +9,7 @@ import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.traits.ServerTraits;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -124,6 +125,33 @@ public record ClusterSnapshot(
                 .toList();
     }
 
+    /// Lists the mounts of other namespaces that run an external plugin or may need one. A mount can come once for each node.
+    public Stream<OtherTables.Listed> otherMounts() {
+        Stream<OtherTables.Listed> running =
+                external().rows().stream()
+                        .filter(row -> !row.mount().namespace().equals(namespace))
+                        .map(row -> new OtherTables.Listed(row.mount(), row.asMount()));
+        return Stream.concat(running, external().others().mounts().stream());
+    }
+
+    /// Names the places outside this namespace in which a plugin of this type may have users that weren't read.
+    public List<String> unreadElsewhere(PluginType type) {
+        if (!traits.namespaces()) {
+            return List.of();
+        }
+        if (everywhere.known().isEmpty()) {
+            return List.of("other namespaces");
+        }
+        OtherTables others = external().others();
+        List<String> places = new ArrayList<>();
+        if (type == PluginType.DATABASE) {
+            others.engines().forEach(engine -> places.add(engine.seenFrom(namespace)));
+        }
+        places.addAll(others.unread(type));
+        places.addAll(others.unlisted());
+        return places;
+    }
+
     /// Finds the mounts of all namespaces that may run a row, although the server doesn't name their plugin.
     public List<MountLocation> mayRun(Plugin row) {
         if (row.builtin() || !row.build().version().isEmpty()) {
@@ -134,9 +162,9 @@ public record ClusterSnapshot(
                         .filter(m -> row.mayRunAt(m.path(), m.plugin()))
                         .map(m -> new MountLocation(namespace, m.path()));
         Stream<MountLocation> elsewhere =
-                external().rows().stream()
-                        .filter(r -> row.mayRunAt(r.mount().path(), r.plugin()))
-                        .map(ExternalMounts.Row::mount);
+                otherMounts()
+                        .filter(m -> row.mayRunAt(m.mount().path(), m.mount().plugin()))
+                        .map(OtherTables.Listed::location);
         return Stream.concat(here, elsewhere).distinct().sorted().toList();
     }
 

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param forbidden the gaps about other namespaces that the token has no right to see
 /// @param hosts the nodes that run plugins, and so must answer for each mount
 /// @param missedMoves these have no rows
+/// @param others what else the other namespaces need from the catalog
 public record ExternalMounts(
         List<Row> rows,
         List<String> gaps,
@@ -26,7 +27,8 @@ public record ExternalMounts(
         int unprobed,
         Set<String> forbidden,
         List<Host> hosts,
-        MissedMoves missedMoves) {
+        MissedMoves missedMoves,
+        OtherTables others) {
     public static final ExternalMounts NONE = new ExternalMounts(List.of(), List.of());
 
     public ExternalMounts {
@@ -44,7 +46,7 @@ public record ExternalMounts(
             int unprobed,
             Set<String> forbidden,
             List<Host> hosts) {
-        this(rows, gaps, nodeByGap, unprobed, forbidden, hosts, MissedMoves.NONE);
+        this(rows, gaps, nodeByGap, unprobed, forbidden, hosts, MissedMoves.NONE, OtherTables.NONE);
     }
 
     public ExternalMounts(List<Row> rows, List<String> gaps, Map<String, String> nodeByGap) {

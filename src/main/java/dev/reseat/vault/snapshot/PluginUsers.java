@@ -26,7 +26,7 @@ public final class PluginUsers {
     private final Map<Version, Found> found = new HashMap<>();
     private final Map<PluginType, String> unread = new HashMap<>();
 
-    /// The users of one entry of the catalog. A name is a mount's full path or a connection's label.
+    /// The users of one entry of the catalog. A name is a mount's path as seen from this namespace, or a connection's label.
     ///
     /// @param mounts the listed mounts that run it, by their mount table
     /// @param running names of all that run it on any node, also in other namespaces
@@ -73,11 +73,9 @@ public final class PluginUsers {
         for (ExternalMounts.Row row : snapshot.external().rows()) {
             at(Version.of(row.mount().path().type(), row.plugin(), row.running().version()))
                     .running()
-                    .add(row.mount().fullPath());
-            if (!row.mount().namespace().equals(snapshot.namespace())) {
-                addSetting(row);
-            }
+                    .add(name(row.mount()));
         }
+        snapshot.otherMounts().filter(m -> !m.mount().alwaysBuiltin()).forEach(this::addSetting);
         snapshot.databases().known().orElse(Databases.NONE).connections().stream()
                 .filter(DatabaseConnection::read)
                 .forEach(this::add);
@@ -104,6 +102,10 @@ public final class PluginUsers {
                                         : "the server doesn’t name the plugin of mounts from before Vault 1.0"));
     }
 
+    private String name(MountLocation mount) {
+        return mount.seenFrom(snapshot.namespace());
+    }
+
     private Found at(Version version) {
         return found.computeIfAbsent(version, _ -> new Found());
     }
@@ -111,7 +113,7 @@ public final class PluginUsers {
     private void add(Assessed assessed) {
         Mount mount = assessed.mount();
         PluginType type = mount.path().type();
-        String name = assessed.location().fullPath();
+        String name = name(assessed.location());
         PluginBuild running = mount.running();
         Version own = Version.of(type, mount.plugin(), mount.configuredVersion());
         Version next = assessed.next() instanceof NextStart.Row(var row, _) ? Version.of(row) : own;
@@ -133,17 +135,15 @@ public final class PluginUsers {
     }
 
     /// Adds what a mount of another namespace starts next. One that is down may report no version that it runs.
-    private void addSetting(ExternalMounts.Row row) {
-        PluginType type = row.mount().path().type();
-        String own =
-                catalog.map(c -> c.resolved(type, row.plugin(), row.setTo())).orElse(row.setTo());
-        Optional<String> pin =
-                catalog.flatMap(c -> c.pin(type, row.plugin())).map(Catalog.Pin::version);
+    private void addSetting(OtherTables.Listed other) {
+        MountLocation mount = other.location();
+        String plugin = other.mount().plugin();
+        String setTo = other.mount().configuredVersion();
+        PluginType type = mount.path().type();
+        String own = catalog.map(c -> c.resolved(type, plugin, setTo)).orElse(setTo);
+        Optional<String> pin = catalog.flatMap(c -> c.pin(type, plugin)).map(Catalog.Pin::version);
         Stream.concat(Stream.of(own), pin.stream())
-                .forEach(version ->
-                        at(Version.of(type, row.plugin(), version))
-                                .setTo()
-                                .add(row.mount().fullPath()));
+                .forEach(version -> at(Version.of(type, plugin, version)).setTo().add(name(mount)));
     }
 
     private void add(DatabaseConnection connection) {

@@ -32,6 +32,7 @@ import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
@@ -41,11 +42,16 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
+import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.MissedMoves;
 import dev.reseat.vault.snapshot.NamespaceTree;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.snapshot.OtherTables;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -58,6 +64,10 @@ class CatalogFinalCheckTest {
     private static final Mount USER = Example.mount("late/", "docs", NEW.version(), OLD);
     private static final Answer LOST = new Answer.Lost("the connection broke");
     private static final Namespace TEAM = new Namespace("team/");
+
+    private static final OtherTables CLOSED =
+            new OtherTables(
+                    List.of(), List.of(new OtherTables.Unread(TEAM, false, "no right")), List.of());
 
     private final SimulatedRun stage = new SimulatedRun();
 
@@ -214,17 +224,63 @@ class CatalogFinalCheckTest {
     }
 
     @Test
-    void allNamespacesAreReadAgainIfThePlanReliedOnThem() throws Exception {
-        ClusterSnapshot root = Example.snapshot(Example.ENTERPRISE, List.of(), List.of(DOCS));
-        AllNamespaces unused = team(known(List.of()));
-        AllNamespaces closed = team(Example.denied("read on sys/mounts"));
-        ReloadPlan plan = plan(Assessment.of(root).with(unused), REMOVE);
+    void aRemovalStopsForWhatIsNewInAnotherNamespace() throws Exception {
+        ClusterSnapshot read = withTeam(OtherTables.NONE);
+        ClusterSnapshot used =
+                withTeam(
+                        new OtherTables(
+                                List.of(
+                                        new OtherTables.Listed(
+                                                new MountLocation(TEAM, USER.path()), USER)),
+                                List.of(),
+                                List.of()));
+        ReloadPlan plan = plan(read, REMOVE);
+        assertSilent(plan, Code.USES_UNREAD);
+        assertTrue(sent(plan, cluster(plan).lists(read)));
+        assertFalse(sent(plan, cluster(plan).lists(used)));
+        assertFalse(sent(plan, cluster(plan).lists(withTeam(CLOSED))));
+    }
 
-        assertTrue(sent(plan, cluster(plan).lists(root).allNamespaces(unused)));
-        assertFalse(
-                sent(plan, cluster(plan).lists(root).allNamespaces(team(known(List.of(USER))))));
-        assertFalse(sent(plan, cluster(plan).lists(root).allNamespaces(closed)));
-        assertSays(plan(Assessment.of(root).with(closed), REMOVE), WARNING, Code.USES_UNREAD);
+    @Test
+    void aRemovalGoesThroughAfterItsWarningOfAForbiddenNamespace() throws Exception {
+        ReloadPlan plan = plan(withTeam(CLOSED), REMOVE);
+        assertSays(plan, WARNING, Code.USES_UNREAD, "team (no right)");
+        assertTrue(sent(plan, cluster(plan).lists(withTeam(CLOSED))));
+    }
+
+    @Test
+    void namespacesBeyondTheLimitOfASnapshotAreSearchedBeforeARemoval() throws Exception {
+        ClusterSnapshot cut = withTeam(new OtherTables(List.of(), List.of(), List.of("the rest")));
+        ReloadPlan plan = plan(cut, REMOVE);
+        assertSays(plan, WARNING, Code.USES_UNREAD, "the rest");
+        assertFalse(sent(plan, cluster(plan).lists(cut).allNamespaces(team(known(List.of(USER))))));
+        assertTrue(
+                sent(
+                        plan,
+                        cluster(plan)
+                                .lists(cut)
+                                .allNamespaces(team(Example.denied("read on sys/mounts")))));
+    }
+
+    @Test
+    void aRemovalWarnsWhileNoOtherNamespaceIsRead() {
+        ClusterSnapshot unread = withTeam(OtherTables.NONE).withExternal(new Part.Awaited<>());
+        assertSays(plan(unread, REMOVE), WARNING, Code.USES_UNREAD, "other namespaces");
+    }
+
+    private static ClusterSnapshot withTeam(OtherTables tables) {
+        return Example.snapshot(Example.ENTERPRISE, List.of(), List.of(DOCS))
+                .withExternal(
+                        known(
+                                new ExternalMounts(
+                                        List.of(),
+                                        List.of(),
+                                        Map.of(),
+                                        0,
+                                        Set.of(),
+                                        List.of(),
+                                        MissedMoves.NONE,
+                                        tables)));
     }
 
     @Test

@@ -29,11 +29,14 @@ import dev.reseat.reload.Step;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.EntrySource;
 import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.HashMap;
@@ -171,18 +174,22 @@ class CatalogEntriesTest {
 
     @Test
     void aRegistrationNamesTheMountsThatFollowIt() {
+        ExternalMounts.Row fixed = Example.running("bao-0", "team", "fixed/", OLD);
+        ExternalMounts.Row follows =
+                new ExternalMounts.Row(
+                        fixed.node(),
+                        new MountLocation(fixed.mount().namespace(), new MountPath("certs/")),
+                        "docs",
+                        OLD,
+                        "",
+                        false,
+                        "",
+                        Mount.LATEST);
         ClusterSnapshot snapshot =
-                bao(LATEST, OLD)
-                        .withExternal(
-                                known(
-                                        Example.external(
-                                                Example.running("bao-0", "team", "certs/", OLD))));
-        assertSays(
-                change(snapshot, registration("docs", NEW)),
-                WARNING,
-                Code.FOLLOWS_LATEST,
-                "lt/",
-                "team/certs/");
+                bao(LATEST, OLD).withExternal(known(Example.external(fixed, follows)));
+        ReloadPlan plan = change(snapshot, registration("docs", NEW));
+        assertSays(plan, WARNING, Code.FOLLOWS_LATEST, "lt/, team/certs/ are set to latest");
+        assertSilent(plan, Code.FOLLOWS_LATEST, "fixed/");
         assertSilent(
                 change(snapshot, registration("docs", Example.build("v0.9.0"))),
                 Code.FOLLOWS_LATEST);
