@@ -87,6 +87,7 @@ abstract class ConnectionCases {
     @AfterEach
     void unmount() {
         operator.close();
+        postgres.switchOn("template1");
         server.api().delete("sys/plugins/pins/database/" + PLUGIN);
         server.api().post("sys/leases/revoke-force/stores", Map.of()).ok();
         server.api().delete("sys/mounts/stores").ok();
@@ -201,7 +202,7 @@ abstract class ConnectionCases {
         assertEquals(State.BUILTIN, states(run).get("plain"));
         assertTrue(run.checkedAgain().orElseThrow().allWell());
         assertEquals(
-                product == Product.VAULT ? 0 : 1,
+                1,
                 Stream.of("one", "two", "plain")
                         .mapToInt(n ->
                                 server.node()
@@ -210,6 +211,18 @@ abstract class ConnectionCases {
                                         .size())
                         .sum());
         assertTrue(works("one") && works("two") && works("plain"));
+    }
+
+    @Test
+    void aRefusedLoginIsFoundAlthoughTheVersionStays() {
+        configure("one", PLUGIN, OLD, "template1", true);
+        ReloadPlan plan = reload();
+        postgres.switchOff("template1");
+
+        ReloadRun run = run(plan, Word.PARTIAL);
+
+        assertEquals(Map.of("one", State.CANNOT_CONNECT), states(run));
+        assertFalse(works("one"));
     }
 
     @Test

@@ -147,7 +147,15 @@ public final class Postgres implements AutoCloseable {
 
     /// Lets a database refuse new connections.
     public void switchOff(String database) {
-        String sql = "ALTER DATABASE " + database + " ALLOW_CONNECTIONS false";
+        allowConnections(database, false);
+    }
+
+    public void switchOn(String database) {
+        allowConnections(database, true);
+    }
+
+    private void allowConnections(String database, boolean allowed) {
+        String sql = "ALTER DATABASE " + database + " ALLOW_CONNECTIONS " + allowed;
         ToolRun run =
                 ToolRun.in(
                         folder,

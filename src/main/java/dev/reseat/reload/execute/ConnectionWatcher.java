@@ -217,9 +217,9 @@ final class ConnectionWatcher {
             } else if (runs(c) && was != null && stays && was.state() != State.CANNOT_START) {
                 results.add(was);
             } else if (runs(c)) {
-                // A new version can run and still fail to connect. Only a reset shows that.
+                // A plugin can run and still fail to connect. Only a reset shows that.
                 results.add(
-                        (shown.isPresent() && !failedBefore(c)) || !changes(c)
+                        (shown.isPresent() && !failedBefore(c)) || (!changes(c) && own == null)
                                 ? started(c)
                                 : untried(c, last, was));
             } else if (shown.isPresent()) {
@@ -252,7 +252,7 @@ final class ConnectionWatcher {
     }
 
     /// Opens each of these connections that has failed before. Of the others it opens one, and another one if only its database
-    /// fails. Skips those that are seen to run as before.
+    /// fails. Those that run as before come last, and are tried because a rebuild has the same version.
     private Map<DatabaseConnection, ConnectionResult> open(
             List<DatabaseConnection> same, PlannedNode node, BooleanSupplier mayReset) {
         Map<DatabaseConnection, ConnectionResult> opened = new LinkedHashMap<>();
@@ -260,8 +260,10 @@ final class ConnectionWatcher {
                 Stream.concat(
                                 same.stream().filter(this::failedBefore),
                                 same.stream()
-                                        .filter(c -> !failedBefore(c) && (!runs(c) || changes(c)))
-                                        .sorted(Comparator.comparing(c -> !c.verifies()))
+                                        .filter(c -> !failedBefore(c))
+                                        .sorted(
+                                                Comparator.comparing(this::runsAsBefore)
+                                                        .thenComparing(c -> !c.verifies()))
                                         .limit(TRIES))
                         .toList();
         boolean works = false;
@@ -278,6 +280,10 @@ final class ConnectionWatcher {
             Answer answer = cluster.send(node.asked(), wire);
             recorder.record(
                     (n, at) -> new ReloadEvent.Requested(n, at, node.asked(), request, answer));
+            if (answer instanceof Answer.Refused && runsAsBefore(c)) {
+                // The right to reset is optional, and the reading has shown that the plugin starts.
+                break;
+            }
             ConnectionResult result =
                     switch (answer) {
                         case Answer.Done _ ->
@@ -293,6 +299,10 @@ final class ConnectionWatcher {
             works |= !result.down();
         }
         return opened;
+    }
+
+    private boolean runsAsBefore(DatabaseConnection c) {
+        return runs(c) && !changes(c);
     }
 
     private boolean failedBefore(DatabaseConnection c) {

@@ -69,7 +69,7 @@ record ConnectionChecks(
             }
             found.note(
                     Code.CONNECTIONS_TRIED,
-                    "Afterwards, Reseat opens one connection of each external plugin version, unless the server shows that it runs as before. That needs update on the engine’s reset/*.");
+                    "Afterwards, Reseat opens one connection of each external plugin version. That needs update on the engine’s reset/*.");
         }
         untested(where(PlannedConnection::changes));
         standbys();

@@ -65,6 +65,8 @@ class ConnectionRunTest {
     private static final Plugin SECOND = new Plugin(PluginType.DATABASE, "store", NEW, false, "");
     private static final MountPath ENGINE = MountPath.secret("db-0");
     private static final Answer DENIED = new Answer.Refused(403, "permission denied", "refused");
+    private static final Answer NO_LOGIN =
+            new Answer.Failed(500, "password authentication failed", List.of());
     private static final Connections MOVE =
             new Connections(
                     "store", NEW.version(), List.of(new Connections.Config(ENGINE, "main")));
@@ -152,6 +154,39 @@ class ConnectionRunTest {
         }
     }
 
+    private static ReloadPlan sameVersion() {
+        return CheckedPlans.plan(snapshot(VAULT_1_20, OLD, "db-0/"), Pace.ONE_BY_ONE);
+    }
+
+    private ReloadRun sameVersionWithReset(Answer reset) throws Exception {
+        ReloadPlan plan = sameVersion();
+        return stage.run(cluster(plan, OLD).answers(RecordedCalls.DONE, reset), plan);
+    }
+
+    /// A rebuild has the same version, and a database can refuse a new login.
+    @Test
+    void aConnectionThatRunsAsBeforeIsTriedToo() throws Exception {
+        assertEquals(List.of(State.CONNECTS), states(sameVersionWithReset(RecordedCalls.DONE)));
+
+        ReloadRun refused = sameVersionWithReset(NO_LOGIN);
+        assertEquals(List.of(State.CANNOT_CONNECT), states(refused));
+        assertEquals(Verdict.Word.PARTIAL, refused.verdict().orElseThrow().word());
+    }
+
+    @Test
+    void aConnectionThatRunsAsBeforeStaysGreenWithoutTheRightToResetIt() throws Exception {
+        ReloadRun run = sameVersionWithReset(DENIED);
+        assertEquals(List.of(State.STARTS), states(run));
+        assertTrue(run.verdict().orElseThrow().confirmed(), run.verdict()::toString);
+    }
+
+    @Test
+    void aResetWithoutAnswerLeavesEvenAnUnchangedConnectionUnknown() throws Exception {
+        assertEquals(
+                List.of(State.UNKNOWN),
+                states(sameVersionWithReset(new Answer.Lost("the connection broke"))));
+    }
+
     @Test
     void aMoveIsReadAgainWhileAStandbyBehindALoadBalancerLags() throws Exception {
         List<Node> nodes = new ArrayList<>(Example.threeNodes());
@@ -229,7 +264,7 @@ class ConnectionRunTest {
         Part<PluginProgram> there = known(Example.program("store", List.of(), OLD.sha256()));
 
         assertEquals(
-                List.of(State.STARTS),
+                List.of(State.CONNECTS),
                 states(stage.run(cluster(plan, OLD).programs((_, _) -> there), plan)));
         ScriptedCluster silent =
                 cluster(plan, OLD)
