@@ -7,6 +7,7 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadTarget.Connections.Config;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.plan.ExpectedNodes;
 import dev.reseat.reload.state.CellState;
@@ -279,12 +280,15 @@ public final class CheckAgain {
     }
 
     private void connections(List<PlannedNode> nodes) {
+        Set<Config> readAsDown = Set.of();
         if (!recorder.run().plan().changesSettings()) {
-            new ConnectionWatcher(cluster, recorder, () -> true).again(nodes);
+            readAsDown = new ConnectionWatcher(cluster, recorder, () -> true).again(nodes);
         } else if (!nodes.isEmpty()) {
-            new ConnectionMoveWatcher(new Readings(cluster, clock), recorder)
-                    .again(nodes.getFirst());
+            readAsDown =
+                    new ConnectionMoveWatcher(new Readings(cluster, clock), recorder)
+                            .again(nodes.getFirst());
         }
+        List<String> mayHaveRecovered = new ArrayList<>();
         ConnectionResults results = ConnectionResults.of(recorder.run());
         results.untold().forEach(engine -> untold.add("connections of " + engine));
         for (ConnectionResults.AtNode at : results.all()) {
@@ -294,9 +298,21 @@ public final class CheckAgain {
             } else {
                 looked.incrementAndGet();
             }
-            if (r.down()) {
+            if (r.down() && readAsDown.contains(r.connection())) {
                 impaired.add(r.connection() + " is down on " + at.node());
+            } else if (r.down()) {
+                impaired.add(r.connection() + " was down on " + at.node());
+                mayHaveRecovered.add(r.connection().toString());
             }
+        }
+        if (!mayHaveRecovered.isEmpty()) {
+            untold.add(
+                    "whether %s recovered, because only the engine’s reload can tell"
+                            .formatted(
+                                    mayHaveRecovered.size() == 1
+                                            ? mayHaveRecovered.getFirst() + " has"
+                                            : Plurals.of(mayHaveRecovered.size(), "connection")
+                                                    + " have"));
         }
     }
 
@@ -433,45 +449,49 @@ public final class CheckAgain {
         if (open) {
             recorder.record((n, at) -> new ReloadEvent.Probed(n, at, place, probe, 0));
         }
-        if (probe instanceof Probe.Serves) {
-            failed.getOrDefault(here, List.of()).stream()
-                    .filter(f -> !f.reported())
-                    .filter(f -> !f.node().alone() || f.node().is(node.name(), node.asked()))
-                    .filter(f ->
-                            !f.endedBy(seen, run.plan().traits())
-                                    && !f.fadedBy(seen, probe, run.plan().traits())
-                                    && !restarts.since(f))
-                    .findFirst()
-                    .map(f -> f.suspected() ? " may have failed" : " failed")
-                    .ifPresent(did ->
-                            impaired.add(
-                                    mount.path() + did + " its last reload on " + node.name()));
+        if (!(probe instanceof Probe.Serves) || testFails(run, place, node, seen)) {
+            // A test read that fails now is the same fault as the one in the history.
+            return probe;
         }
-        TestRead read = mount.testRead();
-        if (read != null
-                && probe instanceof Probe.Serves
-                && run.cells().at(place).tests().required()) {
-            TestResult result = cluster.test(node.asked(), read);
-            boolean setAnew =
-                    seen instanceof MountReading.Own own
-                            && !own.configuredVersion().equals(plannedVersion(run, place));
-            TestComparison tests = run.cells().at(place).tests();
-            if (tests.unanswered()
-                    && run.touched(place)
-                    && !setAnew
-                    && !tests.blamesToken(result)) {
-                recorder.record((n, at) -> new ReloadEvent.Tested(n, at, place, result, 0));
-            }
-            switch (result) {
-                case TestResult.Works _ -> {}
-                case TestResult.Fails f when tests.blamesToken(f) ->
-                        untold.add(read + " on " + node.name() + ": " + f.words());
-                case TestResult.Fails _ -> impaired.add(read + " fails on " + node.name());
-                case TestResult.Unclear u ->
-                        untold.add(read + " on " + node.name() + ": " + u.why());
-            }
-        }
+        failed.getOrDefault(here, List.of()).stream()
+                .filter(f -> !f.reported())
+                .filter(f -> !f.node().alone() || f.node().is(node.name(), node.asked()))
+                .filter(f ->
+                        !f.endedBy(seen, run.plan().traits())
+                                && !f.fadedBy(seen, probe, run.plan().traits())
+                                && !restarts.since(f))
+                .findFirst()
+                .map(f -> f.suspected() ? " may have failed" : " failed")
+                .ifPresent(did ->
+                        impaired.add(mount.path() + did + " its last reload on " + node.name()));
         return probe;
+    }
+
+    /// Sends the test read of a mount that responds, if it has to work. Returns true if it fails by a fault of the mount.
+    private boolean testFails(ReloadRun run, CellRef place, PlannedNode node, MountReading seen) {
+        TestRead read = run.plan().mounts().get(place.mount()).testRead();
+        TestComparison tests = run.cells().at(place).tests();
+        if (read == null || !tests.required()) {
+            return false;
+        }
+        TestResult result = cluster.test(node.asked(), read);
+        boolean setAnew =
+                seen instanceof MountReading.Own own
+                        && !own.configuredVersion().equals(plannedVersion(run, place));
+        if (tests.unanswered() && run.touched(place) && !setAnew && !tests.blamesToken(result)) {
+            recorder.record((n, at) -> new ReloadEvent.Tested(n, at, place, result, 0));
+        }
+        switch (result) {
+            case TestResult.Works _ -> {}
+            case TestResult.Fails f when tests.blamesToken(f) ->
+                    untold.add(read + " on " + node.name() + ": " + f.words());
+            case TestResult.Fails _ -> {
+                impaired.add(read + " fails on " + node.name());
+                return true;
+            }
+            case TestResult.Unclear u -> untold.add(read + " on " + node.name() + ": " + u.why());
+        }
+        return false;
     }
 
     /// Such a node saves through the active one, also if it has led before.

@@ -18,8 +18,10 @@ import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.DatabaseConnection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -113,7 +115,10 @@ record ConnectionMoveWatcher(Readings readings, EventRecorder recorder) {
     }
 
     /// Reads the moved connections of an ended run again. A result stays unless the reading contradicts it.
-    void again(PlannedNode node) {
+    ///
+    /// @return the connections that this check has itself found down
+    Set<Connections.Config> again(PlannedNode node) {
+        Set<Connections.Config> readAsDown = new HashSet<>();
         boolean pinned = plan().connections().stream().anyMatch(c -> !c.pinned().isEmpty());
         for (ConnectionResults.AtNode earlier : ConnectionResults.of(recorder.run()).all()) {
             ConnectionResult was = earlier.result();
@@ -121,6 +126,9 @@ record ConnectionMoveWatcher(Readings readings, EventRecorder recorder) {
             Part<DatabaseConnection> read = read(node.asked(), was.connection());
             String now = read.known().map(c -> version(c, pinned)).orElse(null);
             if (now == null) {
+                if (was.down() && read.known().isPresent()) {
+                    readAsDown.add(was.connection());
+                }
                 record(was.down() ? was : was.as(State.UNKNOWN, whyNoVersion(read)), node.name());
             } else if (!now.equals(was.version()) || starts) {
                 State state = read.known().orElseThrow().verifies() ? State.STARTS : State.UNTESTED;
@@ -129,6 +137,7 @@ record ConnectionMoveWatcher(Readings readings, EventRecorder recorder) {
                         node.name());
             }
         }
+        return readAsDown;
     }
 
     private static String whyNoVersion(Part<DatabaseConnection> read) {

@@ -28,6 +28,7 @@ import dev.reseat.vault.snapshot.NodeRole;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,9 @@ final class ConnectionWatcher {
 
     /// The planned connections by what they are set to. Others with the same setting start the same build.
     private final Map<List<String>, PlannedConnection> alike = new HashMap<>();
+
+    /// The connections that a reading has shown to be down.
+    private final Set<Config> readAsDown = new HashSet<>();
 
     ConnectionWatcher(Cluster cluster, EventRecorder recorder, BooleanSupplier watching) {
         this.cluster = cluster;
@@ -93,7 +97,9 @@ final class ConnectionWatcher {
     }
 
     /// Checks the engines of an ended run again. Only reads, so a result stays unless a reading contradicts it.
-    void again(List<PlannedNode> nodes) {
+    ///
+    /// @return the connections that this check has itself found down
+    Set<Config> again(List<PlannedNode> nodes) {
         Map<Config, ConnectionResult> earlier = new HashMap<>();
         for (ReloadEvent.ConnectionsChecked check : recorder.run().connectionChecks()) {
             if (plan.followsActive()
@@ -104,6 +110,7 @@ final class ConnectionWatcher {
         }
         ConnectionResults.engines(recorder.run())
                 .forEach(e -> engine(e, nodes, () -> false, earlier));
+        return Set.copyOf(readAsDown);
     }
 
     private boolean opens(PlannedNode node) {
@@ -228,11 +235,12 @@ final class ConnectionWatcher {
                                 ? result(c, State.CANNOT_START, shown.get().words())
                                 : started(c));
             } else if (missing.isPresent() || reportedBefore(c)) {
+                readAsDown.add(config(c));
+                // Vault names no version either if only the database refuses the connection.
                 results.add(
-                        result(
-                                c,
-                                State.CANNOT_START,
-                                missing.orElse(was != null && was.down() ? was.words() : "")));
+                        missing.isEmpty() && was != null && was.down()
+                                ? result(c, was.state(), was.words())
+                                : result(c, State.CANNOT_START, missing.orElse("")));
             } else {
                 results.add(was != null && stays ? was : untried(c, last, was));
             }

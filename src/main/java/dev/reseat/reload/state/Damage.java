@@ -46,7 +46,8 @@ public record Damage(List<Place> places) {
         return of(run, down, false);
     }
 
-    /// Collects what was down when the run ended.
+    /// Collects what the cells and the survey of a run have as down. A later check can change the cells, so a sentence about the
+    /// past passes [ReloadRun#atVerdict].
     public static Damage atEnd(ReloadRun run) {
         return of(run, run.otherMounts().down(), run.cells().counts().down() > 0);
     }

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// State of a run, computed from a plan and its events. Pure: the same events give the same run in the window, in a report
 /// and after a crash.
@@ -40,6 +41,9 @@ public final class ReloadRun {
     private final StepFacts facts;
     private final List<PlannedNode> nodes;
 
+    /// The state at the verdict; null unless events have followed it.
+    private final @Nullable ReloadRun atVerdict;
+
     private ReloadRun(
             ReloadPlan plan,
             RulesVersion rules,
@@ -47,7 +51,9 @@ public final class ReloadRun {
             List<StepState> steps,
             Cells cells,
             LatestEvents latest,
-            StepFacts facts) {
+            StepFacts facts,
+            @Nullable ReloadRun atVerdict) {
+        this.atVerdict = atVerdict;
         this.facts = facts;
         this.plan = plan;
         this.rules = rules;
@@ -75,7 +81,8 @@ public final class ReloadRun {
                 pending,
                 Cells.of(plan),
                 LatestEvents.none(plan),
-                StepFacts.NONE);
+                StepFacts.NONE,
+                null);
     }
 
     /// Folds recorded events. An ended run is judged by the rules of its verdict, so that it reads as it did.
@@ -96,8 +103,10 @@ public final class ReloadRun {
     public ReloadRun after(ReloadEvent event) {
         Optional<StepReports> reported = reports().changedBy(event, this);
         StepFacts now = reported.map(facts::with).orElse(facts).after(event, this);
+        ReloadRun ended =
+                verdict().isEmpty() || event instanceof ReloadEvent.Closed ? null : atVerdict();
         ReloadRun next =
-                new RunFold(new ReloadRun(plan, rules, stepOf, steps, cells, latest, now))
+                new RunFold(new ReloadRun(plan, rules, stepOf, steps, cells, latest, now, ended))
                         .after(event);
         return reported.map(r -> new RunFold(next).reported(r, event)).orElse(next);
     }
@@ -107,11 +116,18 @@ public final class ReloadRun {
                 event instanceof ReloadEvent.Surveyed
                         && steps.stream().anyMatch(s -> !(s instanceof StepState.Pending));
         return new ReloadRun(
-                plan, rules, stepOf, newSteps, newCells, latest.after(event, sent), facts);
+                plan,
+                rules,
+                stepOf,
+                newSteps,
+                newCells,
+                latest.after(event, sent),
+                facts,
+                atVerdict);
     }
 
     ReloadRun withCells(Cells newCells) {
-        return new ReloadRun(plan, rules, stepOf, steps, newCells, latest, facts);
+        return new ReloadRun(plan, rules, stepOf, steps, newCells, latest, facts, atVerdict);
     }
 
     ReloadRun unchangedBy(ReloadEvent event) {
@@ -300,6 +316,11 @@ public final class ReloadRun {
     /// The verdict, once the run has ended.
     public Optional<Verdict> verdict() {
         return Optional.ofNullable(latest.closed()).map(ReloadEvent.Closed::verdict);
+    }
+
+    /// Returns the run as it was at its verdict, because later checks change its cells.
+    public ReloadRun atVerdict() {
+        return atVerdict == null ? this : atVerdict;
     }
 
     /// Returns the time of the verdict. Later checks don't change that.

@@ -2,8 +2,10 @@ package dev.reseat.ui.text;
 
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.execute.CheckAgain;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.state.Cells;
+import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.UnnamedFailure;
@@ -64,7 +66,22 @@ public final class VerdictBadge {
         if (!damage.none()) {
             return damage.sentence(run.plan().origin().namespace());
         }
-        return run.checkedAgain().map(VerdictBadge::checked).orElseGet(() -> atEnd(run, plain));
+        return run.checkedAgain()
+                .filter(_ -> !checkKeepsHeadline(run))
+                .map(check -> checked(run, check))
+                .orElseGet(() -> atEnd(run, plain));
+    }
+
+    /// Returns true if a later check had no mount to ask, and has learned nothing about a connection.
+    public static boolean checkKeepsHeadline(ReloadRun run) {
+        ReloadEvent.CheckedAgain check = run.checkedAgain().orElse(null);
+        if (check == null || !check.down().isEmpty() || !check.impaired().isEmpty()) {
+            return false;
+        }
+        if (run.plan().changesSettings()) {
+            return ConnectionResults.of(run).equals(ConnectionResults.of(run.atVerdict()));
+        }
+        return check.looked() == 0 && (check.untold().isEmpty() || !CheckAgain.finds(run));
     }
 
     /// Says what a reload did, without a period. Empty before its verdict.
@@ -79,10 +96,14 @@ public final class VerdictBadge {
                 .orElse("");
     }
 
-    private static String checked(ReloadEvent.CheckedAgain check) {
+    private static String checked(ReloadRun run, ReloadEvent.CheckedAgain check) {
         if (!check.impaired().isEmpty()) {
             return Messages.text(
                     "run.impaired", check.impaired().getFirst(), check.impaired().size() - 1);
+        }
+        if (run.plan().changesSettings()) {
+            // reading a connection doesn't show that it works
+            return Messages.text(check.allWell() ? "run.connections.read" : "run.well.partly");
         }
         return Messages.text(
                 check.allWell()

@@ -174,6 +174,29 @@ class ConnectionRunTest {
     }
 
     @Test
+    void aCheckSaysThatOnlyAReloadShowsWhetherALoginWorksAgain() throws Exception {
+        ReloadPlan plan = sameVersion();
+        ScriptedCluster cluster = cluster(plan, OLD).answers(RecordedCalls.DONE, NO_LOGIN);
+        ReloadRun run = stage.run(cluster, plan);
+
+        ReloadEvent.CheckedAgain check = stage.again(run, cluster).checkedAgain().orElseThrow();
+        assertEquals(List.of("db-0/ › main was down on bao-0"), check.impaired());
+        assertEquals(
+                List.of(
+                        "whether db-0/ › main has recovered, because only the engine’s reload can tell"),
+                check.untold());
+
+        // Vault names no version while it can't open the connection.
+        cluster.programs((_, _) -> known(Example.program("store", List.of(), OLD.sha256())))
+                .connections((engine, _) -> running(engine, Example.build("")));
+        ReloadRun stillDown = stage.again(run, cluster);
+        assertEquals(
+                List.of("db-0/ › main is down on bao-0"),
+                stillDown.checkedAgain().orElseThrow().impaired());
+        assertEquals(List.of(State.CANNOT_CONNECT), states(stillDown));
+    }
+
+    @Test
     void aConnectionThatRunsAsBeforeStaysGreenWithoutTheRightToResetIt() throws Exception {
         ReloadRun run = sameVersionWithReset(DENIED);
         assertEquals(List.of(State.STARTS), states(run));

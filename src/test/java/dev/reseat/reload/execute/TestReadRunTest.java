@@ -282,6 +282,19 @@ class TestReadRunTest {
     }
 
     @Test
+    void aReadThatStillFailsIsOneFault() throws Exception {
+        ReloadPlan plan = plan(1);
+        ScriptedCluster cluster = stage.cluster(plan);
+        ReloadRun run = run(cluster, plan, WORKS, FAILS);
+
+        assertEquals(
+                Stream.of("bao-0", "bao-1", "bao-2")
+                        .map(node -> "docs-0/config fails on " + node)
+                        .toList(),
+                stage.again(run, cluster).checkedAgain().orElseThrow().impaired());
+    }
+
+    @Test
     void aReadThatWorksAtTheCheckNeedsNoManualStep() throws Exception {
         NextSteps next = advice(checked(WORKS));
 

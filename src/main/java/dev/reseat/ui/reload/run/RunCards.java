@@ -110,8 +110,11 @@ final class RunCards {
         return Card.headline("reload-verdict", down ? Tone.DANGER : Tone.NEUTRAL, title);
     }
 
-    /// Returns true if a later check has only found again that it can't tell which mount has failed.
+    /// Returns true if a later check had nothing to ask, or has only found again that it can't tell which mount has failed.
     private boolean checkAddsNothing() {
+        if (VerdictBadge.checkKeepsHeadline(run)) {
+            return true;
+        }
         return damage.none()
                 && !UnnamedFailure.all(run).isEmpty()
                 && run.checkedAgain().filter(check -> !check.impaired().isEmpty()).isPresent();
@@ -329,9 +332,11 @@ final class RunCards {
                     damage.mounts().size(),
                     Plurals.of(damage.nodes().size(), "node"));
         }
-        if (run.checkedAgain().isPresent() || !connections.down().isEmpty()) {
-            return Messages.text(
-                    now.known() ? "run.brief.impaired" : "run.brief.impaired.formerly");
+        boolean checked = run.checkedAgain().isPresent() && !VerdictBadge.checkKeepsHeadline(run);
+        if (checked || !connections.down().isEmpty()) {
+            // a check may not see that a connection has recovered
+            boolean current = now.known() && !(checked && headlineNamesConnections());
+            return Messages.text(current ? "run.brief.impaired" : "run.brief.impaired.formerly");
         }
         if (run.verdict().isEmpty()) {
             return Messages.text(
@@ -378,9 +383,10 @@ final class RunCards {
     }
 
     private String atEnd(Verdict verdict) {
-        Damage then = Damage.atEnd(run);
-        ConnectionResults closed = ConnectionResults.atEnd(run);
-        String first = VerdictBadge.atEnd(run, now.view().plain());
+        ReloadRun ended = run.atVerdict();
+        Damage then = Damage.atEnd(ended);
+        ConnectionResults closed = ConnectionResults.of(ended);
+        String first = VerdictBadge.atEnd(ended, now.view().plain());
         if (first.equals(closed.downSentence())) {
             first = closed.formerly();
         }

@@ -7,11 +7,15 @@ import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.LivingCluster;
 import dev.reseat.fakes.Plans;
+import dev.reseat.history.RunReports;
 import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.adviser.NextSteps;
+import dev.reseat.reload.execute.CheckAgain;
+import dev.reseat.reload.journal.Journal;
+import dev.reseat.reload.journal.ReportFormat;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.ConnectionResults.AtNode;
@@ -48,6 +52,7 @@ import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.traits.ServerTraits;
 import java.time.Clock;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -427,6 +432,86 @@ class EveryRunOnScreenTest {
             moment = "after Done";
             done();
             connectionsAreMarked(standing, standing);
+
+            moment = "after Check again";
+            checkAgain(played, false);
+            moment = "after a mend and Check again";
+            played.mend();
+            checkAgain(played, true);
+        }
+
+        /// A check keeps what page and report say of the run's end, and its headline claims only what it has asked.
+        private void checkAgain(PlayedRun played, boolean mended) {
+            ReloadRun ended = played.ended();
+            List<ReloadEvent> events = new ArrayList<>(played.events());
+            String verdict = verdictInReport(ended, events);
+            events.addAll(played.check(ended));
+            ReloadRun run = ReloadRun.of(ended.plan(), events);
+            holds(
+                    "the report keeps its verdict",
+                    verdictInReport(run, events).equals(verdict),
+                    verdict);
+
+            RunCards page = page(run);
+            String then = inThePast(RunView.of(new Progress(ended, ""), List.of()).headline());
+            page.cards().stream()
+                    .flatMap(card -> card.text().lines())
+                    .filter(line -> line.startsWith("When it ended"))
+                    .forEach(line ->
+                            holds(
+                                    "the page keeps the run's end",
+                                    line.contains(then),
+                                    line + " after " + then));
+
+            String headline = page.headline().title();
+            ReloadEvent.CheckedAgain check = run.checkedAgain().orElseThrow();
+            boolean hasMounts = !run.plan().mounts().isEmpty() || !Damage.of(ended).none();
+            holds(
+                    "only mounts that were asked respond",
+                    hasMounts || !headline.contains("respond now"),
+                    headline);
+            holds(
+                    "a check misses no mount that it hasn't asked for",
+                    !headline.startsWith("No mount") || (hasMounts && !check.untold().isEmpty()),
+                    headline);
+            holds(
+                    "a check without a question keeps the headline",
+                    CheckAgain.finds(ended) || headline.equals(page(ended).headline().title()),
+                    headline);
+            boolean readsConnections = run.plan().traits().pins();
+            holds(
+                    "a check that can't see a recovery calls no connection down",
+                    !mended || readsConnections || !headline.matches(".* › .* is down.*"),
+                    headline);
+        }
+
+        private static String inThePast(String headline) {
+            return headline.replace(" is down", " was down").replace(" are down", " were down");
+        }
+
+        private static RunCards page(ReloadRun run) {
+            RunView view = RunView.of(new Progress(run, ""), List.of());
+            return new RunCards(
+                    new RunSituation(
+                            view,
+                            false,
+                            true,
+                            true,
+                            false,
+                            Optional.empty(),
+                            NextSteps.NONE,
+                            List.of()),
+                    ZoneOffset.UTC,
+                    new RunActions(_ -> {}, () -> {}, _ -> {}, _ -> {}, _ -> Optional.empty()));
+        }
+
+        private static String verdictInReport(ReloadRun run, List<ReloadEvent> events) {
+            return new RunReports()
+                    .render(new Journal.Stored(run.plan(), events), ReportFormat.MARKDOWN)
+                    .lines()
+                    .filter(line -> line.startsWith("**"))
+                    .findFirst()
+                    .orElseThrow();
         }
 
         private static List<String> labels(ReloadRun run) {

@@ -2,6 +2,7 @@ package dev.reseat.ui.reload.run;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.EndedRuns;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeClock;
 import dev.reseat.fakes.FakeRuns;
@@ -12,6 +13,7 @@ import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.RecordedCalls;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
@@ -45,7 +47,13 @@ import java.util.stream.Stream;
 /// @param states the run after each event
 /// @param after the cluster as it is read after the verdict, with the failures that the history has then
 /// @param requests how many were sent, with the resets that check connections
-record PlayedRun(Assessment before, List<ReloadRun> states, Assessment after, int requests) {
+record PlayedRun(
+        Assessment before,
+        List<ReloadRun> states,
+        Assessment after,
+        int requests,
+        LivingCluster cluster,
+        FakeClock clock) {
     static final String CONNECTION = "main";
     static final String OTHER_CONNECTION = "reports";
 
@@ -88,6 +96,22 @@ record PlayedRun(Assessment before, List<ReloadRun> states, Assessment after, in
         return states.getLast();
     }
 
+    /// Returns the events of the run.
+    List<ReloadEvent> events() {
+        return states.stream().flatMap(run -> run.newest().stream()).distinct().toList();
+    }
+
+    /// Clicks *Check again* on a state of this run, and returns the new events.
+    List<ReloadEvent> check(ReloadRun run) {
+        return EndedRuns.checkAgain(run, cluster, clock, clock.threads());
+    }
+
+    /// Removes the cause, and starts the plugins of each node again.
+    void mend() {
+        cluster.with(Program.WORKS, "bao-0", "bao-1", "bao-2");
+        Stream.of("bao-0", "bao-1", "bao-2").forEach(cluster::bringBack);
+    }
+
     /// @param request the one that the outcome befalls, from 1
     static PlayedRun of(ServerTraits traits, Target target, Outcome outcome, int request)
             throws Exception {
@@ -127,7 +151,12 @@ record PlayedRun(Assessment before, List<ReloadRun> states, Assessment after, in
         clock.set(Duration.ofMinutes(1));
         Assessment after = session(cluster, clock, List.of(states.getLast())).read();
         return new PlayedRun(
-                before, List.copyOf(states), dated(after, clock.now()), cluster.requests().size());
+                before,
+                List.copyOf(states),
+                dated(after, clock.now()),
+                cluster.requests().size(),
+                cluster,
+                clock);
     }
 
     /// The fake gives every list of mounts the same time, at which the window would take it for older than the run.
