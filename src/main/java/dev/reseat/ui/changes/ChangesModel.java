@@ -12,16 +12,15 @@ import dev.reseat.ui.state.Threads;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeNames;
-import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
-import dev.reseat.vault.snapshot.ExternalMounts;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -48,6 +47,10 @@ public final class ChangesModel {
     private final OwnReloads own = new OwnReloads();
     private ChangeLog log = ChangeLog.NONE;
     private volatile Optional<Assessment> compared = Optional.empty();
+
+    /// The last snapshot whose lists and nodes' builds are from one reading. A mount's state needs both.
+    private volatile Optional<Assessment> comparedStates = Optional.empty();
+
     private volatile boolean remembers = true;
     private volatile ClusterIdentity cluster = ClusterIdentity.UNKNOWN;
 
@@ -81,43 +84,55 @@ public final class ChangesModel {
     private void follow(Optional<Assessment> picture) {
         if (picture.isEmpty()) {
             compared = Optional.empty();
+            comparedStates = Optional.empty();
             own.clear();
             update(_ -> ChangeLog.NONE);
         } else if (SnapshotAge.of(picture.get().snapshot()).oneRead()) {
             ClusterSnapshot now = picture.get().snapshot();
-            Optional<Assessment> before = compared;
-            Optional<Assessment> earlier = before;
-            if (before.isEmpty()) {
-                Instant back = clock.instant();
-                earlier =
-                        remembers
-                                ? lastSeen.before(cluster, now).map(Assessment::of)
-                                : Optional.empty();
-                Instant since = earlier.map(e -> e.snapshot().begunAt()).orElse(back);
-                update(_ -> ChangeLog.from(since, back));
+            if (compared.isEmpty()) {
+                begin(picture.get());
             }
-            compared = earlier.map(e -> withNodesOf(e, picture.get())).or(() -> picture);
-            if (earlier.isPresent()) {
-                Instant last = earlier.get().snapshot().begunAt();
-                if (now.begunAt().isAfter(last)) {
-                    own.forgetEndedBefore(last);
-                }
-                List<Change> more =
-                        own.without(SnapshotComparison.of(earlier.get(), compared.get()));
-                update(l -> l.plus(more));
-            }
+            compare(picture.get());
             if (remembers) {
                 lastSeen.keep(cluster, now);
             }
         }
     }
 
-    /// Copies the nodes' builds from the earlier snapshot while the newer one lacks them, because they are read last.
-    private static Assessment withNodesOf(Assessment earlier, Assessment now) {
-        Part<ExternalMounts> before = earlier.snapshot().everywhere();
-        return now.snapshot().everywhere().known().isPresent() || before.known().isEmpty()
-                ? now
-                : Assessment.of(now.snapshot().withExternal(before));
+    /// Begins a connection's list with the snapshot of the last visit, or else with its first one.
+    private void begin(Assessment first) {
+        Instant back = clock.instant();
+        Optional<ClusterSnapshot> stored =
+                remembers ? lastSeen.before(cluster, first.snapshot()) : Optional.empty();
+        Instant since = stored.map(ClusterSnapshot::begunAt).orElse(back);
+        update(_ -> ChangeLog.from(since, back));
+        compared = Optional.of(stored.map(Assessment::of).orElse(first));
+        comparedStates = compared;
+    }
+
+    private void compare(Assessment now) {
+        Assessment withStates = comparedStates.orElseThrow();
+        Instant last = withStates.snapshot().begunAt();
+        if (now.snapshot().begunAt().isAfter(last)) {
+            own.forgetEndedBefore(last);
+        }
+        List<Change> found =
+                new ArrayList<>(SnapshotComparison.withoutStates(compared.orElseThrow(), now));
+        compared = Optional.of(now);
+        if (!awaitsNodes(withStates.snapshot(), now.snapshot())) {
+            found.addAll(SnapshotComparison.states(withStates, now));
+            comparedStates = compared;
+        }
+        List<Change> more = own.without(found);
+        update(l -> l.plus(more));
+    }
+
+    /// Returns true while a snapshot lacks the nodes' builds or has older ones, because they are read last.
+    private static boolean awaitsNodes(ClusterSnapshot earlier, ClusterSnapshot now) {
+        return now.everywhere()
+                .whenRead()
+                .map(read -> read.isBefore(now.begunAt()))
+                .orElse(earlier.everywhere().known().isPresent() && !now.limitedToken());
     }
 
     private synchronized void update(UnaryOperator<ChangeLog> change) {

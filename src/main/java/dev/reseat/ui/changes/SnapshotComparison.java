@@ -63,6 +63,15 @@ final class SnapshotComparison {
         return comparison.found;
     }
 
+    static List<Change> withoutStates(Assessment before, Assessment now) {
+        return of(before, now).stream().filter(c -> c.aspect() != Aspect.STATE).toList();
+    }
+
+    /// Lists only the changes of the mounts' states.
+    static List<Change> states(Assessment before, Assessment now) {
+        return of(before, now).stream().filter(c -> c.aspect() == Aspect.STATE).toList();
+    }
+
     /// Compares a part if both snapshots contain it equally completely. Otherwise a difference may come only from other rights.
     private <T> void part(Part<T> was, Part<T> is, BiConsumer<T, T> compare) {
         if (was.known().isPresent()

@@ -366,6 +366,38 @@ class ChangesModelTest {
         assertTrue(lines().contains("auth/corp-ci/: as configured, was down on bao-3"));
     }
 
+    /// A new list beside the nodes' old builds would show a state that the mount never had.
+    @Test
+    void aStateIsComparedOnlyWithTheNodesBuildsOfItsOwnReading() {
+        ClusterSnapshot first = TroubledCluster.snapshot();
+        ClusterSnapshot lists =
+                ClusterSnapshot.awaited(
+                                first.traits(), first.clusterName(), first.namespace(), LATER)
+                        .withCatalog(known(first.catalog().known().orElseThrow()))
+                        .withSecrets(known(first.secrets().known().orElseThrow()))
+                        .withAuths(CHANGED.auths());
+        show(first, lists);
+        assertEquals(List.of("auth/corp/: runs v0.9.2, was v0.9.1"), lines());
+
+        List<ExternalMounts.Row> rows =
+                first.external().rows().stream()
+                        .map(row ->
+                                row.mount().path().equals(CORP)
+                                                && !row.node()
+                                                        .equals(
+                                                                first.external()
+                                                                        .rows()
+                                                                        .getLast()
+                                                                        .node())
+                                        ? row.withRunning(SampleCluster.CORP_NEW)
+                                        : row)
+                        .toList();
+        show(lists.withExternal(known(new ExternalMounts(rows, List.of()))));
+        assertEquals(
+                List.of("auth/corp/: differs on bao-3, was needs reload"),
+                lines().stream().filter(line -> !line.contains(": runs ")).toList());
+    }
+
     private ChangesModel next(LastSeen memory) {
         UiServices services = FakeServices.of(here, clock);
         return new ChangesModel(
