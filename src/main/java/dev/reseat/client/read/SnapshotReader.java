@@ -92,7 +92,8 @@ public record SnapshotReader(
             wave.run(() -> add(out, tables.auths(clock), ClusterSnapshot::withAuths));
             wave.run(() -> {
                 Part<Catalog> catalog =
-                        part(() -> readCatalog(assumed, caches, out.current().begunAt()));
+                        part(() ->
+                                readCatalog(at.node(), assumed, caches, out.current().begunAt()));
                 if (!tokenLast && catalog.known().flatMap(Catalog::pinsUnread).isPresent()) {
                     withoutPins.set(catalog);
                 } else {
@@ -338,9 +339,10 @@ public record SnapshotReader(
         out.publish(s -> with.apply(s, part).withTraits(traits()));
     }
 
-    private Catalog readCatalog(ServerTraits assumed, Caches caches, Instant begun)
+    /// @param at the node of the mount tables, because a standby can lag behind a registration
+    private Catalog readCatalog(NodeAddress at, ServerTraits assumed, Caches caches, Instant begun)
             throws RequestFailedException {
-        CatalogReader reader = new CatalogReader(connection.client(), connection.at(), namespace());
+        CatalogReader reader = new CatalogReader(connection.client(), at, namespace());
         Catalog catalog = reader.read(assumed.pins());
         for (Plugin p : catalog.plugins()) {
             if (p.builtin()) {
