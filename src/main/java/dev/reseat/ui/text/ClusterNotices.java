@@ -1,11 +1,14 @@
 package dev.reseat.ui.text;
 
 import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.snapshot.Raft;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +44,29 @@ public final class ClusterNotices {
             }
         }
         return List.copyOf(notices);
+    }
+
+    /// Tells that the cluster's list has no active node. Only a standby's own answer is evidence of that.
+    public static Optional<Notice> noActiveNode(Assessment now) {
+        if (now.nodesOutdated()
+                || !(now.snapshot().nodes() instanceof Part.Known<List<Node>>(var nodes, _))
+                || nodes.stream().anyMatch(Node::active)
+                || nodes.stream().noneMatch(ClusterNotices::answersAsStandby)) {
+            return Optional.empty();
+        }
+        boolean all = nodes.stream().allMatch(n -> answersAsStandby(n) || n.seal().closed());
+        return Optional.of(
+                new Notice(
+                        Messages.text(all ? "nodes.noActive" : "nodes.noActive.answering"),
+                        Messages.text("nodes.noActiveAdvice"),
+                        Tone.DANGER));
+    }
+
+    private static boolean answersAsStandby(Node node) {
+        return node.failure().isEmpty()
+                && node.way() == Node.Way.OWN
+                && node.seal() == SealStatus.UNSEALED
+                && node.role() != NodeRole.UNKNOWN;
     }
 
     /// Names the nodes that only the history still knows.

@@ -225,6 +225,7 @@ final class Banners {
         List<Notice> notices = new ArrayList<>();
         Optional<Assessment> shown = model.snapshots().shownProperty().get();
         if (shown.isPresent()) {
+            ClusterNotices.noActiveNode(shown.get()).ifPresent(notices::add);
             history(shown.get()).forEach(notices::add);
             notices.addAll(ClusterNotices.of(shown.get().snapshot()));
             ClusterNotices.vanished(shown.get()).forEach(notices::add);

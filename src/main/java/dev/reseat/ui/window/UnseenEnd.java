@@ -38,9 +38,7 @@ record UnseenEnd(ReloadRun run, String begun) {
             boolean unanswered = run.steps().stream().anyMatch(StepState::unanswered);
             return List.of(
                     Messages.text("left.cut", name, cluster, begun, howFar(), unanswered ? 1 : 0),
-                    harm().orElseGet(() ->
-                            Messages.text(hasFailed() ? "run.brief.impaired" : "left.unharmed"))
-                            + ".");
+                    cutOffState());
         }
         BadgeText verdict = VerdictBadge.of(run, plain);
         String ended = Messages.text("left.ended", name, cluster, begun, verdict.word());
@@ -49,6 +47,12 @@ record UnseenEnd(ReloadRun run, String begun) {
         }
         String state = harm().orElseGet(() -> VerdictBadge.now(run, Damage.of(run), plain));
         return List.of(ended, state.isEmpty() ? "" : state + ".");
+    }
+
+    /// Says only what is wrong, because the server may have dropped a mount after the run's last record.
+    private String cutOffState() {
+        String failed = hasFailed() ? Messages.text("run.brief.impaired") + "." : "";
+        return harm().map(harm -> harm + ".").orElse(failed);
     }
 
     /// Counts the mounts that a request has reached. If that is all or none of them, counts the requests.

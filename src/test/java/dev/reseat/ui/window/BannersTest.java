@@ -290,7 +290,7 @@ class BannersTest {
             String cut = "“Reload of corp-sso” on bao.eu.example.com (14:02) was cut off ";
             Map<Consumer<FakeRuns>, String> ends =
                     Map.of(
-                            _ -> {}, "before its first request. Nothing is known to be down.",
+                            _ -> {}, "before its first request.",
                             runs -> runs.sent(0).done(0).down(0, 3),
                                     "after 1 of 3 mounts. auth/corp-partners/ is down on bao-3.",
                             runs ->
@@ -301,7 +301,7 @@ class BannersTest {
                                                                     500, "no license", List.of())),
                                     "after 1 of 3 mounts. Not everything works.",
                             runs -> runs.verified(0).sent(1),
-                                    "after 2 of 2 requests, and an answer is missing. Nothing is known to be down.");
+                                    "after 2 of 2 requests, and an answer is missing.");
             ends.forEach((events, said) -> {
                 RarePages.cutOff(window, events);
                 String text = ((Label) window.laidOut().lookup("#run-left-title")).getText();
