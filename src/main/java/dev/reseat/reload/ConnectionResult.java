@@ -13,6 +13,20 @@ public record ConnectionResult(
     private static final Pattern NO_START =
             Pattern.compile("unable to create database instance|invalid database version");
 
+    /// Begins each error with which a server refuses to open a connection's new settings.
+    private static final String NOT_OPENED = "error creating database object";
+
+    /// Returns true if a server has refused new settings because their plugin has started, but doesn't reach its database.
+    public static boolean unreachable(String words) {
+        return words.contains(NOT_OPENED) && State.ofError(words) == State.CANNOT_CONNECT;
+    }
+
+    /// Says what to do about [State#CANNOT_CONNECT], as sentences.
+    public static String checkDatabase(String program) {
+        return "%s starts, but can’t connect. Check that the database is up, and read the server’s message."
+                .formatted(program);
+    }
+
     /// Ordered from best to worst. Journals and exports contain these names: never change them.
     public enum State {
         /// The server has opened it, and has reached its database.

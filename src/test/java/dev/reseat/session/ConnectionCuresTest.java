@@ -14,6 +14,7 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadTarget.Connections;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.ui.reload.run.PageButtons;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.answer.Answer;
@@ -21,6 +22,7 @@ import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.Node;
@@ -119,7 +121,18 @@ class ConnectionCuresTest {
     void aDatabaseThatRefusesTheLoginGetsNoCureForFiles(String error) throws JournalException {
         ReloadRun run = moveFails("error creating database object: unable to initialize: " + error);
 
-        assertEquals("", run.verdict().orElseThrow().beside());
+        String cure =
+                "pg v2.0.0 starts, but can’t connect. Check that the database is up, and read the server’s message.";
+        assertEquals(cure, run.verdict().orElseThrow().beside());
+        Session session = rig.session();
+        Assessment now = session.read();
+        String page = PageButtons.of(run, now, session.nextSteps(session.series(run), now)).text();
+        assertTrue(page.contains("1. " + cure), page);
+    }
+
+    @Test
+    void anErrorThatIsNotTheDatabasesSendsNobodyToCheckIt() throws JournalException {
+        assertEquals("", moveFails("failed to persist the entry").verdict().orElseThrow().beside());
     }
 
     @Test

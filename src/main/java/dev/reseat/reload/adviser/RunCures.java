@@ -71,9 +71,7 @@ final class RunCures {
         List<String> at = down.stream().map(AtNode::node).distinct().toList();
         String nodes = named(at);
         if (worst.state() == ConnectionResult.State.CANNOT_CONNECT) {
-            return withOtherNodes(
-                    "%s starts, but can’t connect. Check that the database is up, and read the server’s message."
-                            .formatted(worst.program()));
+            return withOtherNodes(ConnectionResult.checkDatabase(worst.program()));
         }
         String advice =
                 PluginErrorGuide.explain(

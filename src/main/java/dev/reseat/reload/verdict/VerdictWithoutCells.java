@@ -139,6 +139,12 @@ final class VerdictWithoutCells {
                         == ConnectionResult.State.CANNOT_START) {
             return afterFailedStart(move, failed.words());
         }
+        // A connection that is down gets this step from the adviser.
+        if (plan.choice().target() instanceof ReloadTarget.Connections move
+                && ConnectionResult.unreachable(failed.words())
+                && ConnectionResults.atEnd(run).down().isEmpty()) {
+            return ConnectionResult.checkDatabase(move.plugin() + " " + move.label());
+        }
         Optional<String> file = Optional.empty();
         PluginErrorGuide.Request request = PluginErrorGuide.Request.OTHER;
         if (plan.choice().target() instanceof ReloadTarget.CatalogEntry entry && !entry.removes()) {
@@ -182,7 +188,8 @@ final class VerdictWithoutCells {
     private static String right(Step step) {
         Capabilities.Right right = Capabilities.Right.of(step.wire());
         boolean sudo = step instanceof Step.ChangeCatalog || step instanceof Step.StepDown;
-        return right.capability() + (sudo ? " and sudo on " : " on ") + right.path();
+        // A refusal doesn't tell which of the two is missing.
+        return right.capability() + (sudo ? " or sudo on " : " on ") + right.path();
     }
 
     /// Decides a lost answer too by what the catalog has now, unless it had the same before.
