@@ -38,7 +38,11 @@ record WindowDetailsHost(WindowModel window, Workspace workspace, ReloadFeature 
                         plugin.name(),
                         version -> {
                             window.readAgain();
-                            move(mounts, version);
+                            // a database plugin has no mounts, and its details have the link that
+                            // moves connections
+                            if (!mounts.isEmpty()) {
+                                move(mounts, version);
+                            }
                         });
     }
 

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.SampleCluster;
+import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.window.fixtures.Headless;
 import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.ui.window.fixtures.Toolkit;
+import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.EntrySource;
 import dev.reseat.vault.plugins.MountPath;
@@ -24,6 +26,7 @@ import java.util.Map;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
+import javafx.scene.control.Labeled;
 import javafx.scene.input.Clipboard;
 import org.junit.jupiter.api.Test;
 
@@ -114,6 +117,46 @@ class DetailsActionsTest {
             Button register = (Button) window.laidOut().lookup("#version-register");
             assertEquals("Register", register.getText().strip());
             assertTrue(register.isDisabled());
+        });
+    }
+
+    private static SampleWindow registering(DetailsTarget plugin, String sum) {
+        return window().open(plugin)
+                .press("#details-new-version")
+                .write("#version-number", "v1.0.0")
+                .write("#version-sum", sum)
+                .write("#version-command", "new_v1.0.0")
+                .press("#version-register");
+    }
+
+    @Test
+    void theDetailsOfADatabasePluginStayOpenAfterItsRegistration() {
+        Toolkit.run(() -> {
+            String sum = "4f".repeat(32);
+            SampleWindow window = registering(database("oracle-db"), sum);
+            window.runs
+                    .sent(0)
+                    .answered(0, new Answer.Done(204, "", "", List.of()))
+                    .then(n -> new ReloadEvent.Listed(n, SampleCluster.READ, sum))
+                    .closed();
+            assertFalse(seen(window, "#version-number"));
+            assertTrue(seen(window, "#details-new-version"));
+        });
+    }
+
+    @Test
+    void aFailedRegistrationKeepsItsErrorApartFromItsCure() {
+        Toolkit.run(() -> {
+            SampleWindow window = registering(SSO, "4f".repeat(32));
+            String error = "lstat /plugins/new_v1.0.0: no such file or directory";
+            window.runs.sent(0).answered(0, new Answer.Failed(500, error, List.of())).closed();
+            Node card = window.laidOut().lookup("#version-trouble");
+            assertEquals(
+                    "corp-sso v1.0.0 wasn’t registered",
+                    ((Labeled) card.lookup("#version-trouble-title")).getText());
+            assertTrue(
+                    card.getAccessibleText().contains(error + ". 1. The active node"),
+                    card.getAccessibleText());
         });
     }
 

@@ -7,6 +7,7 @@ import dev.reseat.release.VersionSteps;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.plan.InheritedSettings;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.FailedChange;
 import dev.reseat.session.Approval;
 import dev.reseat.session.Connection;
 import dev.reseat.session.Refusal;
@@ -71,6 +72,9 @@ public final class NewVersionModel {
         ///
         /// @param trouble why the last attempt failed, as a sentence; empty if there was none
         record Editing(String trouble) implements Step {}
+
+        /// The server has answered the last attempt with an error. The user may change the form.
+        record Failed(FailedChange change) implements Step {}
 
         record Registering() implements Step {}
     }
@@ -264,14 +268,14 @@ public final class NewVersionModel {
                             on,
                             approval.get(),
                             form.secrets(),
-                            refusal -> fail(refusal.why(), asked));
+                            refusal -> fail(new Step.Editing(refusal.why()), asked));
                 });
     }
 
     /// Does nothing if the dialog has been closed or opened for another plugin since.
-    private void fail(String why, Optional<Subject> asked) {
+    private void fail(Step why, Optional<Subject> asked) {
         if (subject.get().equals(asked)) {
-            step.set(new Step.Editing(why));
+            step.set(why);
         }
     }
 
@@ -283,7 +287,8 @@ public final class NewVersionModel {
         if (run.verdict().get().good()) {
             goOn(form);
         } else {
-            fail(VerdictBadge.of(run.verdict().get()).why(), asked);
+            Step whole = new Step.Editing(VerdictBadge.of(run.verdict().get()).why());
+            fail(FailedChange.of(run).<Step>map(Step.Failed::new).orElse(whole), asked);
             // The check before sending may have found that the plugin is declared.
             readAgain.run();
         }

@@ -6,6 +6,7 @@ import dev.reseat.release.VersionForm;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.plan.InheritedSettings;
+import dev.reseat.reload.verdict.FailedChange;
 import dev.reseat.session.Connection;
 import dev.reseat.ui.kit.FittedScroll;
 import dev.reseat.ui.kit.Fold;
@@ -21,6 +22,7 @@ import dev.reseat.ui.kit.popup.Overlay;
 import dev.reseat.ui.reload.plan.NameField;
 import dev.reseat.ui.reload.plan.PlanCards;
 import dev.reseat.ui.reload.version.NewVersionModel.Subject;
+import dev.reseat.ui.text.ErrorText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.address.Tunnel;
@@ -147,9 +149,7 @@ public final class NewVersionView extends Overlay {
     /// Brings the result of reading or registering into view.
     private void showStep(NewVersionModel.Step step) {
         showState();
-        if (isVisible()
-                && step instanceof NewVersionModel.Step.Editing(var trouble)
-                && !trouble.isEmpty()) {
+        if (isVisible() && failure(step).isPresent()) {
             body.scrollTo(cards);
         }
     }
@@ -423,16 +423,31 @@ public final class NewVersionView extends Overlay {
 
     /// Says what is wrong with the form, the last failure first. A form that nobody has filled in yet has no mistake.
     private List<Card> mistakes(VersionForm form, NewVersionModel.Step step) {
-        List<Card> all = new ArrayList<>();
-        if (step instanceof NewVersionModel.Step.Editing(var trouble) && !trouble.isEmpty()) {
-            all.add(Card.framed("version-trouble", Tone.DANGER, trouble));
-        }
+        List<Card> all = new ArrayList<>(failure(step).stream().toList());
         boolean begun = !(form.version() + form.sha256() + form.command()).isBlank();
         model.problem(form)
                 .filter(_ -> begun)
                 .ifPresent(why ->
                         all.add(Card.section("version-problem", "").with(TextLine.muted(why))));
         return all;
+    }
+
+    /// Lays the last attempt out as its page does: what didn't happen, the server's words, and the cure.
+    private static Optional<Card> failure(NewVersionModel.Step step) {
+        return switch (step) {
+            case NewVersionModel.Step.Failed(FailedChange change) ->
+                    Optional.of(
+                            Card.framed("version-trouble", Tone.DANGER, change.outcome())
+                                    .with(
+                                            new TextLine(
+                                                    TextLine.Mark.QUOTE,
+                                                    ErrorText.shortened(change.error())),
+                                            TextLine.step(change.cure())));
+            case NewVersionModel.Step.Editing(String trouble) when !trouble.isEmpty() ->
+                    Optional.of(Card.framed("version-trouble", Tone.DANGER, trouble));
+            case NewVersionModel.Step.Editing _, NewVersionModel.Step.Registering _ ->
+                    Optional.empty();
+        };
     }
 
     @Override

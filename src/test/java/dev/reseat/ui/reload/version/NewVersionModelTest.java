@@ -138,7 +138,7 @@ class NewVersionModelTest {
 
         assertEquals(
                 new NewVersionModel.Step.Editing(
-                        "corp-sso v1.0.0 wasn’t registered: your token lacks update and sudo on"
+                        "corp-sso v1.0.0 wasn’t registered: your token lacks update or sudo on"
                                 + " sys/plugins/catalog/auth/corp-sso."),
                 model.stepProperty().get());
         assertEquals(List.of(), registered);
