@@ -28,8 +28,8 @@ public enum BadDay implements Option {
     ONE_NODE_UNABLE(
             "one-node-unable",
             "One node unable",
-            "On one standby the new version runs, but can’t read its configuration. A test read of"
-                    + " auth/corp/config finds it."),
+            "On one standby the new version runs, but can’t read its configuration. On OpenBao, a test read of"
+                    + " auth/corp-partners/config finds it."),
 
     NEW_VERSION_HANGS(
             "new-version-hangs",

@@ -15,6 +15,7 @@ import dev.reseat.practice.SimulatedServer;
 import dev.reseat.real.fixtures.Operator;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadEvent.CheckedAgain;
 import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadPlan;
@@ -22,6 +23,7 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.ProgramRow;
 import dev.reseat.reload.rehearsal.RehearsalResult;
@@ -41,6 +43,7 @@ import java.net.URI;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -151,6 +154,35 @@ class BadDaysFlowTest {
                         "auth/corp/config worked before and now fails: unknown storage format"),
                 run.cells().at(0, 3).state());
         assertEquals(4, run.cells().counts().verified());
+    }
+
+    /// A plan tries its test read on its first mount, and saves it for the others.
+    @Test
+    void theTestReadThatADayNamesFitsThePlanOfItsPlugin() {
+        Operator operator = operator(start(SimulatedServer.OPENBAO_2_7_2, BadDay.ONE_NODE_UNABLE));
+        String named =
+                BadDay.ONE_NODE_UNABLE
+                        .words()
+                        .sentence()
+                        .replaceAll(".* test read of (\\S+) .*", "$1");
+        ReloadTarget plugin = Operator.mounts("auth/corp-ci/", "auth/corp-partners/", "auth/corp/");
+        ReloadPlan plan =
+                operator.plan(
+                        new ReloadChoice(plugin, ReloadScope.GLOBAL, Pace.CAREFUL),
+                        (_, mount) -> TestRead.of(mount, named));
+        assertEquals(new TestRead(named), plan.mounts().getFirst().testRead());
+
+        ReloadRun run = operator.run(plan);
+
+        assertTrue(run.failsTest(new ReloadEvent.CellRef(0, 3)), run.verdict()::toString);
+        List<String> beginnings =
+                Plans.after(RunSeries.of(run), Assessment.of(operator.read())).first().stream()
+                        .map(manual -> manual.text().split("\\. ", 2)[0])
+                        .toList();
+        assertEquals(
+                1,
+                Collections.frequency(beginnings, "Remove the cause before you reload or go back"),
+                beginnings::toString);
     }
 
     @Test

@@ -55,10 +55,30 @@ final class Objections {
 
     /// Plans each step, and finds what speaks against it.
     List<TriedStep> tryOut(List<FollowUp> steps) {
-        List<TriedStep> tried = steps.stream().map(this::tryOut).toList();
+        List<TriedStep> tried = withSameNeighbors(steps.stream().map(this::tryOut).toList());
         return goingBackIsBetter(tried)
                 .map(why -> tried.stream().map(t -> t.goesBack() ? t : t.with(why)).toList())
                 .orElse(tried);
+    }
+
+    /// Gives all steps that harm neighbors one objection, because its manual step speaks of them together.
+    private List<TriedStep> withSameNeighbors(List<TriedStep> tried) {
+        List<String> all =
+                tried.stream()
+                        .flatMap(t -> t.objections().stream())
+                        .flatMap(o ->
+                                o instanceof Objection.HarmsNeighbors harm
+                                        ? harm.neighbors().stream()
+                                        : Stream.empty())
+                        .distinct()
+                        .toList();
+        return tried.stream()
+                .map(t ->
+                        t.replacing(o ->
+                                o instanceof Objection.HarmsNeighbors harm
+                                        ? new Objection.HarmsNeighbors(all, harm.unanswered())
+                                        : o))
+                .toList();
     }
 
     private TriedStep tryOut(FollowUp step) {

@@ -3,6 +3,7 @@ package dev.reseat.reload.adviser;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// A proposed step, with what its plan has shown.
@@ -29,6 +30,11 @@ record TriedStep(
                 first,
                 blocked,
                 exposes);
+    }
+
+    TriedStep replacing(UnaryOperator<Objection> change) {
+        return new TriedStep(
+                step, objections.stream().map(change).toList(), first, blocked, exposes);
     }
 
     boolean goesBack() {
