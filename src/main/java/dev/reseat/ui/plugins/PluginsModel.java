@@ -64,6 +64,7 @@ public final class PluginsModel {
                         .filtered()
                         .worded(KINDS)
                         .field("builtin")
+                        .inCsvAs("Builtin")
                         .written(r -> r.plugin().builtin()),
                 Column.words("mounts", "plugins.mounts", 112, PluginRow::mounts)
                         .cells(TableCells.words(PluginRow::mounts, PluginRow::mountsTone))

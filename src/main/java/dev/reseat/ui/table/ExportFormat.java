@@ -5,6 +5,7 @@ import dev.reseat.text.HiddenCharacters;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,11 +39,15 @@ public enum ExportFormat {
     <R> String write(List<Column<R>> columns, List<R> rows) {
         return switch (this) {
             case TEXT ->
-                    lines(columns, rows, (c, row) -> c.text().apply(row))
+                    lines(columns, rows, Column.Look::exported, (c, row) -> c.text().apply(row))
                             .map(ExportFormat::tabbed)
                             .collect(Collectors.joining());
             case CSV ->
-                    lines(columns, rows, (c, row) -> Objects.toString(c.value().apply(row), ""))
+                    lines(
+                                    columns,
+                                    rows,
+                                    Column.Look::csvTitle,
+                                    (c, row) -> Objects.toString(c.value().apply(row), ""))
                             .map(CsvField::line)
                             .collect(Collectors.joining());
             case JSON ->
@@ -56,9 +61,12 @@ public enum ExportFormat {
 
     /// Returns the titles, then the values of each row.
     private static <R> Stream<List<String>> lines(
-            List<Column<R>> columns, List<R> rows, BiFunction<Column<R>, R, String> value) {
+            List<Column<R>> columns,
+            List<R> rows,
+            Function<Column.Look<R>, String> title,
+            BiFunction<Column<R>, R, String> value) {
         return Stream.concat(
-                Stream.of(columns.stream().map(c -> c.look().exported()).toList()),
+                Stream.of(columns.stream().map(c -> title.apply(c.look())).toList()),
                 rows.stream().map(r -> columns.stream().map(c -> value.apply(c, r)).toList()));
     }
 

@@ -9,13 +9,16 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Selection;
 import dev.reseat.ui.state.Threads;
+import dev.reseat.ui.table.Column;
 import dev.reseat.ui.table.ColumnFilters;
+import dev.reseat.ui.table.ExportFormat;
 import dev.reseat.ui.table.RowCheckboxes;
 import dev.reseat.ui.table.View;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Databases;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -118,5 +121,22 @@ class PluginsModelTest {
         model.table().data().showFacet("used");
         model.find("mysql-database-plugin");
         assertTrue(names().contains("mysql-database-plugin"));
+    }
+
+    @Test
+    void eachExportHasAHeadingThatFitsItsValues() {
+        List<Column<PluginRow>> kind = List.of(model.table().data().column("kind"));
+        List<String> copies = new ArrayList<>();
+        for (ExportFormat format : ExportFormat.values()) {
+            model.table()
+                    .export()
+                    .copy(kind, List.of(row("corp-sso", "v0.9.2")), format, copies::add);
+        }
+        assertEquals(
+                List.of(
+                        "Kind\nexternal\n",
+                        "\"Builtin\"\r\n\"false\"\r\n",
+                        "[\n  {\"builtin\": false}\n]\n"),
+                copies);
     }
 }
