@@ -166,6 +166,10 @@ public enum Scope {
         if (offeredBy(traits)) {
             return Optional.empty();
         }
+        if (!traits.othersRunPlugins() && traits.byVersion().othersRunPlugins()) {
+            return Optional.of(
+                    "The standbys of this cluster run no plugins, as with disable_standby_reads.");
+        }
         String why;
         if (!traits.othersRunPlugins()) {
             why = "runs plugins on the active node only.";

@@ -129,7 +129,7 @@ class RawJsonTest {
         List<RawJson> said = plugin(ENGINE);
 
         assertEquals(
-                "the token lacks read and sudo on sys/plugins/catalog/secret/lab-engine",
+                "the token lacks read or sudo on sys/plugins/catalog/secret/lab-engine",
                 missing(said.getFirst()).why().brief());
         assertEquals("one row of GET /v1/sys/plugins/catalog", said.getLast().asked());
         assertTrue(json(said.getLast()).contains("\"version\" : \"v1.0.0\""));

@@ -75,13 +75,13 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
                 .snapshot()
                 .rights()
                 .known()
-                .filter(r -> r.lacks(verb, path) || r.lacks("sudo", path))
-                .ifPresent(_ ->
+                .flatMap(r -> r.lackingWithSudo(verb, path))
+                .ifPresent(right ->
                         found.warn(
                                 RiskKind.NO_EFFECT,
                                 Code.LACKS_RIGHT,
-                                "Your token lacks %s or sudo on %s, so the server will refuse this."
-                                        .formatted(verb, path)));
+                                "Your token lacks %s, so the server will refuse this."
+                                        .formatted(right)));
     }
 
     private Optional<Catalog> catalog() {

@@ -75,20 +75,15 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
     }
 
     private void rightToStepDown() {
-        boolean lacking =
-                snapshot.rights()
-                        .known()
-                        .filter(r ->
-                                r.lacks("update", Capabilities.STEP_DOWN)
-                                        || r.lacks("sudo", Capabilities.STEP_DOWN))
-                        .isPresent();
-        if (lacking) {
-            found.warn(
-                    RiskKind.NO_EFFECT,
-                    Code.LACKS_RIGHT,
-                    "Your token lacks update and sudo on %s, so the server will refuse."
-                            .formatted(Capabilities.STEP_DOWN));
-        }
+        snapshot.rights()
+                .known()
+                .flatMap(r -> r.lackingWithSudo("update", Capabilities.STEP_DOWN))
+                .ifPresent(right ->
+                        found.warn(
+                                RiskKind.NO_EFFECT,
+                                Code.LACKS_RIGHT,
+                                "Your token lacks %s, so the server will refuse."
+                                        .formatted(right)));
     }
 
     private void active() {

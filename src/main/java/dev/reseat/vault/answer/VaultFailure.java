@@ -156,7 +156,8 @@ public sealed interface VaultFailure {
             case Untrusted f -> "the certificate of " + f.tried().address() + " " + f.flaw();
             case TlsFailed f -> f.clause();
             case TokenRefused _ -> "the server doesn’t accept this token";
-            case Denied f -> "the token lacks " + f.right();
+            // A denial doesn't tell which of two capabilities is missing.
+            case Denied f -> "the token lacks " + f.right().replaceFirst("^(\\w+) and ", "$1 or ");
             case Held f -> "a control group has held " + f.right() + " for approval";
             case Sealed f when f.seal() == SealStatus.NOT_INITIALISED ->
                     "the server at " + f.tried().address() + " is not initialized";

@@ -8,7 +8,9 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Capabilities of the token, from `sys/capabilities-self`. They don't show policies with parameter limits, so the server
 /// may still refuse a request.
@@ -117,6 +119,14 @@ public record Capabilities(Map<String, Set<String>> byPath, boolean onlyGlobal) 
     /// Returns true if the token is known to lack the capability on the path.
     public boolean lacks(String capability, String path) {
         return byPath.containsKey(path) && !may(capability, path);
+    }
+
+    /// Names what the token is known to lack of a capability and `sudo`, as `sudo on sys/step-down`. Empty if it lacks neither.
+    public Optional<String> lackingWithSudo(String capability, String path) {
+        List<String> lacking = Stream.of(capability, "sudo").filter(c -> lacks(c, path)).toList();
+        return lacking.isEmpty()
+                ? Optional.empty()
+                : Optional.of(String.join(" and ", lacking) + " on " + path);
     }
 
     public boolean lacks(Right right) {

@@ -184,7 +184,7 @@ class StepDownTest {
         ReloadRun run = stage.run(cluster, plan);
 
         assertEquals(
-                "bao-0 is still active: your token lacks update and sudo on sys/step-down.",
+                "bao-0 is still active: your token lacks update or sudo on sys/step-down.",
                 run.verdict().orElseThrow().sentence());
         assertTrue(run.takenOver().isEmpty());
     }
@@ -269,7 +269,7 @@ class StepDownTest {
                 stepDown(snapshot().withRights(Example.known(update))),
                 WARNING,
                 Code.LACKS_RIGHT,
-                "update and sudo on sys/step-down");
+                "lacks sudo on sys/step-down");
         CheckedPlans.assertSilent(
                 stepDown(snapshot().withRights(Example.known(both))), Code.LACKS_RIGHT);
     }
