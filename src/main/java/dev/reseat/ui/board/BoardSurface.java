@@ -17,6 +17,7 @@ import dev.reseat.ui.board.model.ScrollPosition;
 import dev.reseat.ui.board.paint.BoardPainter;
 import dev.reseat.ui.board.paint.ElementTooltip;
 import dev.reseat.ui.board.paint.Minimap;
+import dev.reseat.ui.kit.PanelWidgets;
 import dev.reseat.ui.text.Messages;
 import java.util.Optional;
 import javafx.geometry.Orientation;
@@ -41,7 +42,7 @@ final class BoardSurface extends Region {
     private final TextMetrics metrics = new TextMetrics();
     private final Canvas canvas = new Canvas();
     private final ScrollBar bar = new ScrollBar();
-    private final Tooltip tooltip = new Tooltip();
+    private final Tooltip tooltip = PanelWidgets.tooltip("");
     private final BoardState board;
     private final ElementTooltip reasons;
     private boolean following;

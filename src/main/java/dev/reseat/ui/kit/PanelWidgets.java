@@ -95,13 +95,18 @@ public final class PanelWidgets {
         if (about.isEmpty()) {
             control.setTooltip(null);
         } else if (tooltip == null) {
-            Tooltip first = new Tooltip(about);
-            first.setWrapText(true);
-            first.setMaxWidth(420);
-            control.setTooltip(first);
+            control.setTooltip(tooltip(about));
         } else {
             tooltip.setText(about);
         }
+    }
+
+    /// Creates a tooltip that wraps, so that a long text stays near its control.
+    public static Tooltip tooltip(String about) {
+        Tooltip tooltip = new Tooltip(about);
+        tooltip.setWrapText(true);
+        tooltip.setMaxWidth(420);
+        return tooltip;
     }
 
     /// Sets the tooltip of a pane, which can't keep one itself.

@@ -14,7 +14,7 @@ import javafx.scene.layout.Priority;
 public final class Segmented extends HBox {
     private final List<ToggleButton> buttons = new ArrayList<>();
     private final IntegerProperty selected;
-    private final Lazy<Tooltip> reason = new Lazy<>(Tooltip::new);
+    private final Lazy<Tooltip> reason = new Lazy<>(() -> PanelWidgets.tooltip(""));
 
     /// @param idPrefix each node id is this prefix, a dash and one of `ids`
     /// @param ids short words, one per segment

@@ -34,9 +34,6 @@ import javafx.scene.layout.VBox;
 /// The Reload panel: the plan for the selected mounts, the current run, or once that has ended, a past one that is open on the
 /// Results screen.
 public final class ReloadPanelView extends VBox {
-    private static final BadgeText RUNNING =
-            new BadgeText(CellStatus.RELOADING.word(), CellStatus.RELOADING.tone(), "");
-
     private final Label title = PanelWidgets.words("");
     private final Badge badge = new Badge();
 
@@ -133,11 +130,19 @@ public final class ReloadPanelView extends VBox {
 
     private void show(RunSituation run) {
         PanelWidgets.shorten(title, PlanSummary.run(run.run().plan()), run.names());
-        BadgeText text = run.past() || run.view().over() ? run.view().badge() : RUNNING;
+        BadgeText text = run.past() || run.view().over() ? run.view().badge() : running(run);
         badge.show(text.word(), text.tone());
         Visibility.show(badge, !run.view().worse());
         page.show(run);
         show(page);
+    }
+
+    /// A step-down, and a change of the catalog or of connections, reloads no mount.
+    private static BadgeText running(RunSituation run) {
+        CellStatus status = CellStatus.RELOADING;
+        boolean reloads = !run.run().plan().mounts().isEmpty();
+        return new BadgeText(
+                reloads ? status.word() : Messages.text("reload.inProgress"), status.tone(), "");
     }
 
     private void show(ReloadPlan shown, String trouble, boolean busy) {

@@ -323,7 +323,7 @@ final class HeaderView extends HBox {
     private static Node lamp(BadgeText text) {
         Circle lamp = new Circle(4.5);
         lamp.getStyleClass().addAll("lamp", text.tone().styleClass());
-        Tooltip.install(lamp, new Tooltip(text.why()));
+        Tooltip.install(lamp, PanelWidgets.tooltip(text.why()));
         return lamp;
     }
 }

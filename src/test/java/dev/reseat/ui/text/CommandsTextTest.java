@@ -80,7 +80,7 @@ class CommandsTextTest {
                                         compare("docs"))));
 
         assertEquals(
-                "Copy commands that compare and copy files",
+                "Copy commands that compare and send files",
                 both.button(List.of(Plans.OLD, Plans.NEW)));
         assertTrue(
                 both.howToRun().contains("on each node, and the rest on a node whose files work"),

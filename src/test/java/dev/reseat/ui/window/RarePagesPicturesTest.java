@@ -66,7 +66,7 @@ class RarePagesPicturesTest {
                 picture(
                         "commands-plan",
                         RarePages::standbysNeedFile,
-                        "Copy commands that copy files"),
+                        "Copy commands that send files"),
                 picture(
                         "commands-step-down",
                         RarePages::cannotSave,

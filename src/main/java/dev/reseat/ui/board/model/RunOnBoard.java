@@ -177,7 +177,7 @@ record RunOnBoard(RunView view, RunRows rows) {
         String word =
                 cells.count(standing) == nodes ? cell.word() : CellBadge.ofMount(run(), mount);
         String why = Messages.text("board.stage.why", name, cell.why());
-        return new RunBadge(standing, new BadgeText(word, cell.tone(), why + " " + all));
+        return new RunBadge(standing, new BadgeText(word, cell.tone(), sentences(why, all)));
     }
 
     /// Returns the state of a node as its bar has it. Empty if the run knows nothing about the node.
@@ -225,7 +225,7 @@ record RunOnBoard(RunView view, RunRows rows) {
         }
         return IntStream.range(0, view.mounts().size())
                 .filter(m -> CellStatus.of(run(), m, number) == worst)
-                .mapToObj(m -> why(m, number) + " " + all)
+                .mapToObj(m -> sentences(why(m, number), all))
                 .findFirst()
                 .orElse(all);
     }
@@ -233,5 +233,12 @@ record RunOnBoard(RunView view, RunRows rows) {
     private String why(int mount, int node) {
         String path = run().plan().mounts().get(mount).path().value();
         return Messages.text("board.stage.why", path, CellBadge.of(run(), mount, node).why());
+    }
+
+    /// Joins a reason and a count. A reason can be a clause, or a server's text without a period.
+    private static String sentences(String reason, String count) {
+        String first = reason.strip();
+        return (first + (first.isEmpty() || first.matches("(?s).*[.?!:]") ? " " : ". ") + count)
+                .strip();
     }
 }

@@ -49,7 +49,7 @@ public final class CardView extends HBox {
     private final HBox head = new HBox(10);
     private final ReusedNodes<Numbered, TextLineView> lines = new ReusedNodes<>();
     private final ReusedNodes<Action, ButtonBase> controls = new ReusedNodes<>();
-    private final Lazy<Tooltip> wholeNames = new Lazy<>(Tooltip::new);
+    private final Lazy<Tooltip> wholeNames = new Lazy<>(() -> PanelWidgets.tooltip(""));
     private Card card;
 
     /// The card with whole names of nodes, for the clipboard.

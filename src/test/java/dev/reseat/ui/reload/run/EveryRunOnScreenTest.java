@@ -557,6 +557,12 @@ class EveryRunOnScreenTest {
                                     .allMatch(m -> works(run, m, node))
                             && Damage.of(run).at(name) == 0
                             && down(run).noneMatch(c -> c.node().equals(name));
+            holds(
+                    "a tooltip ends its reason before it counts",
+                    shown.stream()
+                            .noneMatch(badge ->
+                                    badge.why().matches("(?s).*[a-z] \\d+ of \\d+ mounts done.*")),
+                    shown.toString());
             holds("a green node has evidence", evidence || !green(card), name);
             holds(
                     "a node counts its connections",

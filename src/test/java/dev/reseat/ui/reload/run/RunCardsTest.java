@@ -755,7 +755,7 @@ public class RunCardsTest {
         assertEquals(
                 List.of(
                         "Copy commands that compare v0.9.2",
-                        "Copy commands that copy v0.9.2",
+                        "Copy commands that send v0.9.2",
                         "Copy commands that compare v0.9.1"),
                 actions(all).stream()
                         .map(Action::text)
