@@ -349,7 +349,7 @@ class ArchitectureTest {
     }
 
     /// What every screen may use, lowest first: each knows those before it.
-    private static final List<String> SHARED = List.of("text", "state", "kit", "table");
+    private static final List<String> SHARED = List.of("text", "runstate", "state", "kit", "table");
 
     @Test
     void screensKnowNeitherEachOtherNorTheWindow() {

@@ -1,8 +1,8 @@
 package dev.reseat.ui.kit;
 
-import dev.reseat.ui.text.CellStatus;
-import dev.reseat.ui.text.NodeFact;
-import dev.reseat.ui.text.StatusCounts;
+import dev.reseat.ui.runstate.CellStatus;
+import dev.reseat.ui.runstate.NodeFact;
+import dev.reseat.ui.runstate.StatusCounts;
 import dev.reseat.ui.text.Tone;
 import java.util.List;
 import javafx.css.PseudoClass;

@@ -1,6 +1,6 @@
 package dev.reseat.ui.board.canvas;
 
-import dev.reseat.ui.text.CellStatus;
+import dev.reseat.ui.runstate.CellStatus;
 
 /// Line styles of cables, so that color isn't the only difference between states of a reload.
 public enum CableLine {

@@ -1,8 +1,8 @@
 package dev.reseat.ui.board.content;
 
+import dev.reseat.ui.runstate.CellStatus;
 import dev.reseat.ui.state.OtherNamespace;
 import dev.reseat.ui.text.BadgeText;
-import dev.reseat.ui.text.CellStatus;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.MountBadge;
 import dev.reseat.ui.text.MountTrouble;

@@ -1,10 +1,10 @@
 package dev.reseat.ui.board.model;
 
+import dev.reseat.ui.runstate.CellStatus;
+import dev.reseat.ui.runstate.EngineStates;
+import dev.reseat.ui.runstate.StatusCounts;
 import dev.reseat.ui.text.BadgeText;
-import dev.reseat.ui.text.CellStatus;
-import dev.reseat.ui.text.EngineStates;
 import dev.reseat.ui.text.Messages;
-import dev.reseat.ui.text.StatusCounts;
 
 /// The reload state on a card of the board.
 public record RunBadge(CellStatus standing, BadgeText badge) {

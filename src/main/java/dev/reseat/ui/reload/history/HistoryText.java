@@ -1,11 +1,11 @@
 package dev.reseat.ui.reload.history;
 
 import dev.reseat.reload.journal.Journal;
+import dev.reseat.ui.runstate.VerdictBadge;
 import dev.reseat.ui.state.PastBadges;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
-import dev.reseat.ui.text.VerdictBadge;
 import dev.reseat.vault.address.ContextName;
 import dev.reseat.vault.address.Namespace;
 import java.time.Clock;

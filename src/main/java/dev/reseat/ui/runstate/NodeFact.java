@@ -1,7 +1,7 @@
-package dev.reseat.ui.text;
+package dev.reseat.ui.runstate;
 
-import static dev.reseat.ui.text.CellStatus.DOWN;
-import static dev.reseat.ui.text.CellStatus.RELOADING;
+import static dev.reseat.ui.runstate.CellStatus.DOWN;
+import static dev.reseat.ui.runstate.CellStatus.RELOADING;
 
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
@@ -9,6 +9,8 @@ import dev.reseat.reload.state.ConnectionResults.AtNode;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.UnconfirmedNodes;
+import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.plugins.MountPath;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,9 @@
-package dev.reseat.ui.text;
+package dev.reseat.ui.runstate;
 
 import dev.reseat.reload.RunName;
 import dev.reseat.reload.state.Cells;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.ui.text.Messages;
 
 /// The one counter of a run. It counts what the nodes' bars count: each mount once for each node.
 public final class RunCount {

@@ -1,8 +1,10 @@
-package dev.reseat.ui.text;
+package dev.reseat.ui.runstate;
 
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.ConnectionResults.AtNode;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.ui.text.BadgeText;
+import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.plugins.MountPath;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package dev.reseat.ui.text;
+package dev.reseat.ui.runstate;
 
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.Verdict;
@@ -12,6 +12,9 @@ import dev.reseat.reload.state.UnnamedFailure;
 import dev.reseat.reload.verdict.FailedChange;
 import dev.reseat.reload.verdict.PlainSuccess;
 import dev.reseat.text.Plurals;
+import dev.reseat.ui.text.BadgeText;
+import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.Tone;
 import java.util.Arrays;
 import java.util.Optional;
 

@@ -1,4 +1,4 @@
-package dev.reseat.ui.text;
+package dev.reseat.ui.runstate;
 
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.state.Cell;
@@ -6,6 +6,8 @@ import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.StepReports;
 import dev.reseat.text.Plurals;
+import dev.reseat.ui.text.BadgeText;
+import dev.reseat.ui.text.Messages;
 import java.util.List;
 import java.util.stream.IntStream;
 

@@ -1,7 +1,9 @@
-package dev.reseat.ui.text;
+package dev.reseat.ui.runstate;
 
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.ui.text.BadgeText;
+import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.plugins.MountPath;
 import java.util.Optional;
 

@@ -1,4 +1,4 @@
-package dev.reseat.ui.text;
+package dev.reseat.ui.runstate;
 
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;

@@ -1,4 +1,4 @@
-package dev.reseat.ui.text;
+package dev.reseat.ui.runstate;
 
 import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.PlannedNode;
@@ -6,6 +6,8 @@ import dev.reseat.reload.ReloadTarget.Connections.Config;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.ConnectionResults.AtNode;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.ui.text.BadgeText;
+import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.plugins.MountPath;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,22 +1,23 @@
-package dev.reseat.ui.text;
+package dev.reseat.ui.runstate;
 
-import static dev.reseat.ui.text.CellStatus.DONE;
-import static dev.reseat.ui.text.CellStatus.DOWN;
-import static dev.reseat.ui.text.CellStatus.FAILED;
-import static dev.reseat.ui.text.CellStatus.NOT_RELOADED;
-import static dev.reseat.ui.text.CellStatus.RELOADING;
-import static dev.reseat.ui.text.CellStatus.REPORTED;
-import static dev.reseat.ui.text.CellStatus.UNCONFIRMED;
-import static dev.reseat.ui.text.CellStatus.UNKNOWN;
-import static dev.reseat.ui.text.CellStatus.UNVERIFIED;
-import static dev.reseat.ui.text.CellStatus.VERIFIED;
-import static dev.reseat.ui.text.CellStatus.WAITING;
+import static dev.reseat.ui.runstate.CellStatus.DONE;
+import static dev.reseat.ui.runstate.CellStatus.DOWN;
+import static dev.reseat.ui.runstate.CellStatus.FAILED;
+import static dev.reseat.ui.runstate.CellStatus.NOT_RELOADED;
+import static dev.reseat.ui.runstate.CellStatus.RELOADING;
+import static dev.reseat.ui.runstate.CellStatus.REPORTED;
+import static dev.reseat.ui.runstate.CellStatus.UNCONFIRMED;
+import static dev.reseat.ui.runstate.CellStatus.UNKNOWN;
+import static dev.reseat.ui.runstate.CellStatus.UNVERIFIED;
+import static dev.reseat.ui.runstate.CellStatus.VERIFIED;
+import static dev.reseat.ui.runstate.CellStatus.WAITING;
 
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.Cells;
 import dev.reseat.reload.state.OwnAnswers;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.UnnamedFailure;
+import dev.reseat.ui.text.Messages;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.stream.Stream;

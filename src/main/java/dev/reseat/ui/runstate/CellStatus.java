@@ -1,10 +1,12 @@
-package dev.reseat.ui.text;
+package dev.reseat.ui.runstate;
 
 import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.OwnAnswers;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.UnnamedFailure;
+import dev.reseat.ui.text.Messages;
+import dev.reseat.ui.text.Tone;
 
 /// The state of a cell, mount or node in a reload, with its word and color. The board draws later constants on top.
 public enum CellStatus {
