@@ -5,7 +5,9 @@ import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.plugins.MountPath;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The states that database engines have in a run because of their connections. Those that are down come first, then a
 /// check that is awaited, then one that left a doubt. Pure.
@@ -42,6 +44,11 @@ public record EngineStates(
                 down.ofEngine(engine, name),
                 awaited.has(engine, node),
                 unconfirmed.ofEngine(engine, name));
+    }
+
+    /// Lists the engines whose connections are awaited or unconfirmed at a node.
+    List<MountPath> open(int node, String name) {
+        return Stream.concat(awaited.at(node).stream(), unconfirmed.at(name).stream()).toList();
     }
 
     private static Optional<State> choose(

@@ -159,15 +159,14 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
                 }
             }
         }
-        for (MountPath engine : engines.awaited().at(node)) {
-            if (replaced.add(engine)) {
-                counts.add(RELOADING, 1);
-            }
-        }
-        for (MountPath engine : engines.unconfirmed().at(name)) {
+        for (MountPath engine : engines.open(node, name)) {
             Integer mount = mounts.get(engine);
-            if (mount != null && CellStatus.of(run, mount, node).done() && replaced.add(engine)) {
-                counts.add(CellStatus.UNCONFIRMED, 1);
+            if (mount != null && !replaced.contains(engine)) {
+                engines.of(run, mount, node)
+                        .ifPresent(state -> {
+                            replaced.add(engine);
+                            counts.add(state.status(), 1);
+                        });
             }
         }
         for (MountPath path : replaced) {

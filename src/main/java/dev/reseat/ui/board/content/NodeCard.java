@@ -22,6 +22,7 @@ import java.util.Optional;
 /// @param seen its state, with a reason if there is trouble
 /// @param detail the last line of the card
 /// @param runsPlugins true if it runs the mounts; on some servers only the active node does
+/// @param hasFailedConnection true if it counts failed database connections in place of its health
 /// @param problem true if it is sealed, doesn't answer or its heartbeat is late. F8 stops at such nodes
 public record NodeCard(
         NodeAddress address,
@@ -31,6 +32,7 @@ public record NodeCard(
         BadgeText seen,
         String detail,
         boolean runsPlugins,
+        boolean hasFailedConnection,
         boolean problem) {
     public static List<NodeCard> of(Assessment assessment, Instant now) {
         return NodeNames.inOrder(assessment).stream().map(n -> of(n, assessment, now)).toList();
@@ -45,30 +47,26 @@ public record NodeCard(
         return NodeBadge.of(node).bad();
     }
 
-    /// Returns true if it counts failed database connections in place of its health.
-    public boolean hasFailedConnection() {
-        return seen.tone() == Tone.DANGER_OUTLINE;
-    }
-
-    /// Returns the node's health. If that is good, counts the database connections that have failed there.
-    /// A standby opens none.
-    private static BadgeText seen(Node node, Assessment assessment) {
-        BadgeText health = NodeBadge.of(node, assessment);
-        if (health.tone() != Tone.SUCCESS || !node.active()) {
-            return health;
+    /// Names the database connections that have failed on a node. A standby opens none.
+    private static List<String> failedConnections(Node node, Assessment assessment) {
+        if (!node.active()) {
+            return List.of();
         }
         Namespace here = assessment.snapshot().namespace();
-        List<String> failed =
-                assessment.failures().standing().stream()
-                        .filter(f -> f.ofConnection() && f.node().is(node))
-                        .map(f -> f.subject(here))
-                        .distinct()
-                        .toList();
-        return MountBadge.ofConnections(failed).orElse(health);
+        return assessment.failures().standing().stream()
+                .filter(f -> f.ofConnection() && f.node().is(node))
+                .map(f -> f.subject(here))
+                .distinct()
+                .toList();
     }
 
     private static NodeCard of(Node node, Assessment assessment, Instant now) {
-        BadgeText seen = seen(node, assessment);
+        BadgeText health = NodeBadge.of(node, assessment);
+        // trouble of the node itself comes first
+        List<String> failed =
+                health.tone() == Tone.SUCCESS ? failedConnections(node, assessment) : List.of();
+        boolean hasFailedConnection = !failed.isEmpty();
+        BadgeText seen = MountBadge.ofConnections(failed).orElse(health);
         boolean runsPlugins =
                 (node.active() || assessment.snapshot().traits().othersRunPlugins())
                         && !node.seal().closed();
@@ -83,6 +81,7 @@ public record NodeCard(
                     seen,
                     seen.word(),
                     runsPlugins,
+                    hasFailedConnection,
                     problem);
         }
         if (node.failure().isPresent() && echo.isPresent()) {
@@ -94,6 +93,7 @@ public record NodeCard(
                     seen,
                     Messages.text("board.echo", echo.get()),
                     runsPlugins,
+                    hasFailedConnection,
                     problem);
         }
         String role =
@@ -102,7 +102,7 @@ public record NodeCard(
                         : Messages.text("board.pair", node.role().label(), node.seal().label());
         String detail =
                 // trouble needs the whole line
-                node.version().isEmpty() || seen.bad() || seen.tone() == Tone.DANGER_OUTLINE
+                node.version().isEmpty() || seen.bad() || hasFailedConnection
                         ? seen.word()
                         : Messages.text("board.pair", seen.word(), node.version());
         return new NodeCard(
@@ -113,6 +113,7 @@ public record NodeCard(
                 seen,
                 detail,
                 runsPlugins,
+                hasFailedConnection,
                 problem);
     }
 }
