@@ -98,12 +98,12 @@ public final class ExternalMountsReader {
             var own = wave.start(() -> rows(List.of(here), asked, tables));
             var reach =
                     wave.start(() ->
-                            new NamespacesInReach(connection, unlistedNamespaces, forbidden)
+                            new NamespacesInReach(connection, gaps, forbidden, unlistedNamespaces)
                                     .find(traits));
             found = reach.get();
             rows.putAll(own.get());
         }
-        gaps.addAll(unlistedNamespaces);
+
         List<Namespace> others = found.stream().filter(n -> !n.equals(here)).toList();
         rows.putAll(rows(others, asked, tables));
         List<Row> all =

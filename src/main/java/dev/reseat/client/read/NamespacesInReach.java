@@ -15,7 +15,9 @@ import java.util.TreeSet;
 ///
 /// @param gaps receives a clause for each part that couldn't be listed
 /// @param forbidden receives those of them for which the token has no right
-record NamespacesInReach(HttpConnection connection, Set<String> gaps, Set<String> forbidden) {
+/// @param unlisted receives the same parts as names, each with its reason in parentheses
+record NamespacesInReach(
+        HttpConnection connection, Set<String> gaps, Set<String> forbidden, Set<String> unlisted) {
     /// Each costs two requests per node, and so lines in the audit log.
     static final int MOST = 200;
 
@@ -48,9 +50,15 @@ record NamespacesInReach(HttpConnection connection, Set<String> gaps, Set<String
         return way;
     }
 
-    private void unlisted(Namespace parent, VaultFailure why) {
-        String gap = "child namespaces of " + parent.label() + ": " + why.brief();
+    private String missed(String place, String why) {
+        unlisted.add("%s (%s)".formatted(place, why));
+        String gap = place + ": " + why;
         gaps.add(gap);
+        return gap;
+    }
+
+    private void unlisted(Namespace parent, VaultFailure why) {
+        String gap = missed("child namespaces of " + parent.label(), why.brief());
         if (why instanceof VaultFailure.Denied || why instanceof VaultFailure.TokenRefused) {
             forbidden.add(gap);
         }
@@ -62,7 +70,7 @@ record NamespacesInReach(HttpConnection connection, Set<String> gaps, Set<String
         for (Child child : tree.below()) {
             if (child.locked()) {
                 locked.add(child.namespace());
-                gaps.add(child.namespace().label() + ": locked");
+                missed(child.namespace().label(), "locked");
             } else {
                 found.add(child.namespace());
             }
@@ -71,7 +79,9 @@ record NamespacesInReach(HttpConnection connection, Set<String> gaps, Set<String
                 .filter(c -> !locked.contains(c.namespace()))
                 .forEach(c -> unlisted(c.namespace(), c.why()));
         if (tree.cut()) {
-            gaps.add("namespaces after the first " + MOST);
+            String rest = "namespaces after the first " + MOST;
+            gaps.add(rest);
+            unlisted.add(rest);
         }
     }
 }

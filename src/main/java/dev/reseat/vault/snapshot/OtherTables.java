@@ -11,7 +11,7 @@ import java.util.List;
 ///
 /// @param mounts those that aren't known to run an external plugin, but [may need one](#mayNeedCatalog)
 /// @param unread the tables that couldn't be read whole
-/// @param unlisted a clause for each place that may have more namespaces
+/// @param unlisted names each place that may have more namespaces, with the reason
 public record OtherTables(List<Listed> mounts, List<Unread> unread, List<String> unlisted) {
     public static final OtherTables NONE = new OtherTables(List.of(), List.of(), List.of());
 

@@ -459,7 +459,7 @@ class DetailsCardsTest extends DetailsSetup {
                 sha256: %s
                 auth/corp-partners/: needs reload
                 auth/corp/: needs reload
-                - Move the other mount here…\
+                - Move 1 mount here…\
                 """
                         .formatted(SampleCluster.CORP_OLD.sha256()),
                 card(cards, "details-version-1"));

@@ -155,7 +155,7 @@ class DetailsActionsTest {
                     "corp-sso v1.0.0 wasn’t registered",
                     ((Labeled) card.lookup("#version-trouble-title")).getText());
             assertTrue(
-                    card.getAccessibleText().contains(error + ". 1. The active node"),
+                    card.getAccessibleText().contains(error + ". The active node"),
                     card.getAccessibleText());
         });
     }

@@ -442,7 +442,8 @@ public final class NewVersionView extends Overlay {
                                             new TextLine(
                                                     TextLine.Mark.QUOTE,
                                                     ErrorText.shortened(change.error())),
-                                            TextLine.step(change.cure())));
+                                            // the steps below are numbered
+                                            TextLine.plain(change.cure())));
             case NewVersionModel.Step.Editing(String trouble) when !trouble.isEmpty() ->
                     Optional.of(Card.framed("version-trouble", Tone.DANGER, trouble));
             case NewVersionModel.Step.Editing _, NewVersionModel.Step.Registering _ ->
