@@ -121,7 +121,7 @@ final class MarkdownReport {
                                 "Checked again at "
                                         + time.format(c.at())
                                         + ": "
-                                        + words(EventText.checkedAgain(c, plan))
+                                        + words(EventText.checkedAgain(c, run))
                                         + "."));
         if (reloads) {
             plugins().forEach(out::item);

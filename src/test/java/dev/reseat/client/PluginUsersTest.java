@@ -4,6 +4,7 @@ import static dev.reseat.client.AnsweringCluster.connection;
 import static dev.reseat.client.AnsweringCluster.data;
 import static dev.reseat.client.AnsweringCluster.mount;
 import static dev.reseat.client.AnsweringCluster.mounts;
+import static dev.reseat.client.NamespaceServer.answer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -132,6 +133,24 @@ class PluginUsersTest {
     void aStandbyWithoutAnswerLeavesNoSettingUnread() {
         cluster.two.put("team1 sys/mounts", AnsweringCluster.error(500, "broken"));
         assertEquals(List.of(), cluster.read().snapshot().unreadElsewhere(PluginType.SECRET));
+    }
+
+    @Test
+    void theSettingsAtAStandbyThatMissesChangesCountAsUnread() {
+        cluster.one.put(
+                " sys/health",
+                answer(200, "{\"initialized\":true,\"sealed\":false,\"standby\":true}"));
+        List<String> unread =
+                cluster.read(Product.OPENBAO, "2.6.2")
+                        .snapshot()
+                        .unreadElsewhere(PluginType.SECRET);
+        assertEquals(
+                "team1 (a standby may have answered, which misses changes of a version)",
+                unread.getFirst());
+        assertEquals(
+                List.of(),
+                cluster.read().snapshot().unreadElsewhere(PluginType.SECRET),
+                "2.7 learns them");
     }
 
     @Test

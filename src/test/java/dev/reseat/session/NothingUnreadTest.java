@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// People learn to pass a warning that every plan has. So with every right, on a healthy cluster with child namespaces, no kind of
-/// plan says that something is unread.
+/// plan says that something is unread. These namespaces have no database engine, whose connections Reseat wouldn't read.
 class NothingUnreadTest {
     private static final Pattern UNREAD =
             Pattern.compile("(?i)n’t (been |be )?read|not read|unread");

@@ -7,6 +7,7 @@ import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.snapshot.Balancing;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.ExternalMounts.Host;
@@ -119,13 +120,22 @@ public final class ExternalMountsReader {
                 forbidden,
                 hosts(asked, nodes),
                 moves,
-                otherTables(others, asked, unlistedNamespaces));
+                otherTables(others, asked, nodes, unlistedNamespaces));
     }
 
     /// Takes the tables of the active node, because a standby can miss a change of a setting.
     private OtherTables otherTables(
-            List<Namespace> others, List<Node> asked, Set<String> unlistedNamespaces) {
+            List<Namespace> others,
+            List<Node> asked,
+            Part<List<Node>> nodes,
+            Set<String> unlistedNamespaces) {
         Node node = asked.stream().filter(Node::active).findFirst().orElse(asked.getFirst());
+        boolean mayBeStandby = !node.active() || new Balancing(traits, nodes).hides(node);
+        Optional<String> outdated =
+                mayBeStandby && own() && !traits.standbyLearnsTune()
+                        ? Optional.of(
+                                "a standby may have answered, which misses changes of a version")
+                        : Optional.empty();
         List<OtherTables.Listed> mounts = new ArrayList<>();
         List<OtherTables.Unread> unread = new ArrayList<>();
         for (Namespace namespace : others) {
@@ -141,6 +151,7 @@ public final class ExternalMountsReader {
                                         new OtherTables.Listed(
                                                 new MountLocation(namespace, m.path()), m)));
                 whyUnread(node, table)
+                        .or(() -> outdated)
                         .ifPresent(why -> unread.add(new OtherTables.Unread(namespace, auth, why)));
             }
         }

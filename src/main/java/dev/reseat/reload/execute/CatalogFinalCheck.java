@@ -14,9 +14,11 @@ import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.snapshot.AllNamespaces;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.OtherTables;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 
 /// Reads again what a change of the catalog rests on, just before it is sent.
 final class CatalogFinalCheck {
@@ -80,6 +82,12 @@ final class CatalogFinalCheck {
 
     /// Reads mounts and connections without any cache. Anything that the plan didn't say stops the removal.
     private static Optional<Stop> uses(Cluster cluster, ReloadPlan plan, CatalogEntry entry) {
+        if (cluster.holdsReload()
+                && plan.traits().namespaces()
+                && !plan.says(Check.Code.USES_UNREAD)) {
+            return Stop.checkFailed(
+                    "Not sent, because Reseat reads no other namespace while an earlier request is open. Try again once that has ended.");
+        }
         AtomicReference<Optional<ClusterSnapshot>> read = new AtomicReference<>(Optional.empty());
         cluster.clearCaches();
         cluster.read(s -> read.set(Optional.of(s)));
@@ -87,26 +95,34 @@ final class CatalogFinalCheck {
             return Stop.checkFailed("Not sent, because the final check couldn’t read the mounts.");
         }
         Assessment now = Assessment.of(read.get().orElseThrow());
+        // Which namespaces stay unread can differ with each reading, so their warning counts
+        // whatever it names.
+        Predicate<Check> accepted =
+                check ->
+                        check.code() == Check.Code.USES_UNREAD
+                                ? plan.says(check.code())
+                                : plan.checks().contains(check);
         return new RemovalChecks(now, entry)
                 .all().stream()
-                        .filter(check -> !plan.checks().contains(check))
+                        .filter(accepted.negate())
                         .findFirst()
                         .or(() -> useInUnread(cluster, now, entry))
                         .map(check -> forbidden("Not sent after the final check. " + check.text()));
     }
 
-    /// Tries all namespaces, because a snapshot reads only so many. Only a use stops the removal: the plan has warned of what
-    /// stays unread.
+    /// Tries all namespaces if the snapshot lacks one, because that reads only so many. Only a use stops the removal: the plan has
+    /// warned of what stays unread.
     private static Optional<Check> useInUnread(
             Cluster cluster, Assessment now, CatalogEntry entry) {
         ClusterSnapshot snapshot = now.snapshot();
         // The reading could use up a limited token.
-        if (snapshot.limitedToken() || snapshot.external().others().unlisted().isEmpty()) {
+        if (snapshot.limitedToken() || snapshot.unreadElsewhere(entry.type()).isEmpty()) {
             return Optional.empty();
         }
         AtomicReference<AllNamespaces> all = new AtomicReference<>(AllNamespaces.AWAITED);
         cluster.readAllNamespaces(all::set, () -> false);
-        return new RemovalChecks(now.with(all.get()), entry)
+        AllNamespaces needing = all.get().only(m -> m.external() || OtherTables.mayNeedCatalog(m));
+        return new RemovalChecks(now.with(needing), entry)
                 .all().stream().filter(check -> check.level() == Check.Level.STOP).findFirst();
     }
 

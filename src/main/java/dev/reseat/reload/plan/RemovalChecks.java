@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Checks that nothing needs a catalog entry that is removed, because no server refuses that. The planner asks with its snapshot,
-/// and `CatalogFinalCheck` asks again with a new one. A check names what is unread, so that another gap makes another check.
+/// and `CatalogFinalCheck` asks again with a new one. A check names what is unread, so that another gap here makes another check.
 public final class RemovalChecks {
     private final Assessment assessment;
     private final ClusterSnapshot snapshot;
@@ -93,19 +93,20 @@ public final class RemovalChecks {
                     "Your token may not list all mounts. " + danger);
         }
         List<String> elsewhere = snapshot.unreadElsewhere(entry.type());
-        if (!elsewhere.isEmpty() && entry.type() != PluginType.DATABASE) {
+        if (!elsewhere.isEmpty()) {
             add(
                     Level.WARNING,
                     Code.USES_UNREAD,
-                    "A mount that Reseat hasn’t read may be set to %s, and couldn’t start again. Unread: %s."
-                            .formatted(entry.label(), Plurals.some(elsewhere)));
+                    "A %s that Reseat hasn’t read may be set to %s, and couldn’t start again. Unread: %s."
+                            .formatted(
+                                    entry.type() == PluginType.DATABASE ? "connection" : "mount",
+                                    entry.label(),
+                                    Plurals.some(elsewhere)));
         }
     }
 
     private void unreadConnections() {
-        List<String> places = new ArrayList<>();
-        snapshot.unreadEngines().stream().map(MountPath::value).forEach(places::add);
-        places.addAll(snapshot.unreadElsewhere(PluginType.DATABASE));
+        List<String> places = snapshot.unreadEngines().stream().map(MountPath::value).toList();
         if (!places.isEmpty()) {
             add(
                     Level.WARNING,

@@ -62,7 +62,7 @@ public final class EventText {
             case ReloadEvent.Reported e -> reported(e, plan);
             case ReloadEvent.TakenOver e ->
                     e.node().isEmpty() ? "No node took over" : e.node() + " is active now";
-            case ReloadEvent.CheckedAgain e -> "Checked again: " + checkedAgain(e, plan);
+            case ReloadEvent.CheckedAgain e -> "Checked again: " + checkedAgain(e, run);
             case ReloadEvent.Requesting e -> e.request() + " saved, not sent yet";
             case ReloadEvent.Requested e when e.expectedRedirect(plan) ->
                     e.request() + ": " + name(e.asked(), plan) + " answered " + EXPECTED_REDIRECT;
@@ -190,17 +190,26 @@ public final class EventText {
     }
 
     /// Describes a check after the verdict, without a period.
-    public static String checkedAgain(ReloadEvent.CheckedAgain e, ReloadPlan plan) {
-        String down = checkResult(e, plan);
+    public static String checkedAgain(ReloadEvent.CheckedAgain e, ReloadRun run) {
+        String down = checkResult(e, run);
         return e.untold().isEmpty() ? down : down + ". Couldn’t check " + Plurals.some(e.untold());
     }
 
-    private static String checkResult(ReloadEvent.CheckedAgain e, ReloadPlan plan) {
+    private static String checkResult(ReloadEvent.CheckedAgain e, ReloadRun run) {
         if (!e.down().isEmpty()) {
-            return "down: " + places(e.down(), plan);
+            return "down: " + places(e.down(), run.plan());
         }
         if (!e.impaired().isEmpty()) {
             return Plurals.some(e.impaired());
+        }
+        // Only the check of a run that was cut off is stored, and its report keeps its words.
+        boolean stored =
+                run.stopped().filter(s -> s.cause() == ReloadEvent.Cause.CRASH).isPresent();
+        if (!stored && e.looked() == 0 && e.untold().isEmpty()) {
+            return "there was nothing to check";
+        }
+        if (!stored && run.plan().changesSettings()) {
+            return "only the settings of connections were asked for";
         }
         if (e.allWell()) {
             return "everything answers";

@@ -81,6 +81,10 @@ public final class VerdictBadge {
         if (check == null || !check.down().isEmpty() || !check.impaired().isEmpty()) {
             return false;
         }
+        if (!Damage.atEnd(run.atVerdict()).none()) {
+            // the mount that was down may be gone
+            return false;
+        }
         if (run.plan().changesSettings()) {
             return ConnectionResults.of(run).equals(ConnectionResults.of(run.atVerdict()));
         }

@@ -4,6 +4,8 @@ import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.Mount;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// The mounts of a namespace and of all below it, as far as they have been read.
@@ -41,6 +43,19 @@ public record AllNamespaces(
 
     public long asked() {
         return namespaces.stream().filter(NamespaceMounts::asked).count();
+    }
+
+    /// The same with only some of the mounts.
+    public AllNamespaces only(Predicate<Mount> wanted) {
+        UnaryOperator<List<Mount>> keep = mounts -> mounts.stream().filter(wanted).toList();
+        return new AllNamespaces(
+                tree,
+                namespaces.stream()
+                        .map(n ->
+                                new NamespaceMounts(
+                                        n.namespace(), n.secrets().map(keep), n.auths().map(keep)))
+                        .toList(),
+                ended);
     }
 
     /// The same with what has been read anew of the snapshot's own namespace.

@@ -69,6 +69,9 @@ class CatalogFinalCheckTest {
             new OtherTables(
                     List.of(), List.of(new OtherTables.Unread(TEAM, false, "no right")), List.of());
 
+    private static final OtherTables CUT =
+            new OtherTables(List.of(), List.of(), List.of("the rest"));
+
     private final SimulatedRun stage = new SimulatedRun();
 
     private static Part<Catalog> catalog(Plugin... rows) {
@@ -246,11 +249,25 @@ class CatalogFinalCheckTest {
         ReloadPlan plan = plan(withTeam(CLOSED), REMOVE);
         assertSays(plan, WARNING, Code.USES_UNREAD, "team (no right)");
         assertTrue(sent(plan, cluster(plan).lists(withTeam(CLOSED))));
+        assertTrue(
+                sent(plan, cluster(plan).lists(withTeam(CUT))),
+                "what stays unread can differ with each reading");
+    }
+
+    @Test
+    void theSearchOfAllNamespacesCountsNoBuiltinThatThePlanWouldNot() throws Exception {
+        PluginBuild bare = Example.build("");
+        ClusterSnapshot cut =
+                withTeam(CUT).withCatalog(catalog(Example.row("docs/", "docs", bare)));
+        ReloadPlan plan = plan(cut, CatalogEntry.removed(PluginType.SECRET, "docs", bare));
+        Mount builtin = Example.mount("own/", "docs", "", Example.builtin());
+        assertTrue(
+                sent(plan, cluster(plan).lists(cut).allNamespaces(team(known(List.of(builtin))))));
     }
 
     @Test
     void namespacesBeyondTheLimitOfASnapshotAreSearchedBeforeARemoval() throws Exception {
-        ClusterSnapshot cut = withTeam(new OtherTables(List.of(), List.of(), List.of("the rest")));
+        ClusterSnapshot cut = withTeam(CUT);
         ReloadPlan plan = plan(cut, REMOVE);
         assertSays(plan, WARNING, Code.USES_UNREAD, "the rest");
         assertFalse(sent(plan, cluster(plan).lists(cut).allNamespaces(team(known(List.of(USER))))));

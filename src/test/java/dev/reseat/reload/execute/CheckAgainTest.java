@@ -120,6 +120,6 @@ class CheckAgainTest {
     }
 
     private static String words(ReloadRun run) {
-        return EventText.checkedAgain(run.checkedAgain().orElseThrow(), run.plan());
+        return EventText.checkedAgain(run.checkedAgain().orElseThrow(), run);
     }
 }

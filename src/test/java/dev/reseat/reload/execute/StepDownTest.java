@@ -356,7 +356,7 @@ class StepDownTest {
 
         ReloadRun checked = stage.again(run, cluster.nodes(() -> Example.known(led("none"))));
 
-        String text = EventText.checkedAgain(checked.checkedAgain().orElseThrow(), vault);
+        String text = EventText.checkedAgain(checked.checkedAgain().orElseThrow(), checked);
         assertTrue(
                 text.endsWith("Couldn’t check any mount, because Reseat finds no active node"),
                 text);

@@ -20,6 +20,7 @@ import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.ConnectionResults.AtNode;
 import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.EventText;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.ui.board.Boards;
@@ -478,6 +479,11 @@ class EveryRunOnScreenTest {
                     "a check without a question keeps the headline",
                     CheckAgain.finds(ended) || headline.equals(page(ended).headline().title()),
                     headline);
+            String reported = EventText.checkedAgain(check, run);
+            holds(
+                    "the report claims no answer that the check hasn't asked for",
+                    hasMounts || !(reported.contains("answers") || reported.contains("no mount")),
+                    reported);
             boolean readsConnections = run.plan().traits().pins();
             holds(
                     "a check that can't see a recovery calls no connection down",
