@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// `c6c36397` has a cure that names one node, and a step-down whose plan has the copy loop.
 /// `944cb17b` has the cure for a file's mode in a pod, and a connection's failed move.
 /// `9167b4d8` has the copy loop that keeps good files, and a connection that is down after its engine's reload.
+/// `73dd1e07` has a failed move of connections without a cure, and the earlier words about resets and `sudo`.
 class ReportsOfReleasesTest {
     private static final Path STORED = Path.of("src/test/resources/stored");
     private static final Pattern IN_UTC = Pattern.compile("[0-9-]{10} [0-9:]{8} \\+00:00");
@@ -56,7 +57,10 @@ class ReportsOfReleasesTest {
         "944cb17b, json, 5",
         "9167b4d8, md, 5",
         "9167b4d8, csv, 5",
-        "9167b4d8, json, 5"
+        "9167b4d8, json, 5",
+        "73dd1e07, md, 4",
+        "73dd1e07, csv, 4",
+        "73dd1e07, json, 4"
     })
     void reportsOfOldRunsStayByteForByte(String commit, String extension, int count)
             throws IOException {
