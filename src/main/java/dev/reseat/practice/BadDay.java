@@ -52,8 +52,8 @@ public enum BadDay implements Option {
     ACTIVE_STEPS_DOWN(
             "active-steps-down",
             "The active node steps down",
-            "The active node steps down when the first reload arrives. Nothing is reloaded, and a few"
-                    + " seconds later another node takes over."),
+            "The active node steps down when the first reload arrives, and doesn’t carry it out. A few"
+ + " seconds later, another node takes over."),
 
     TAKEOVER_WITHOUT_BINARY(
             "takeover-without-binary",
