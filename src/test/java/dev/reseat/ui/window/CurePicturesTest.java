@@ -49,6 +49,14 @@ class CurePicturesTest {
                         "The mounts of this reload respond now"),
                 small("cure-step-down", CurePicturesTest::stepDown, "Step down bao-0?"),
                 small(
+                        "cure-stepping-down",
+                        w -> {
+                            stepDown(w);
+                            w.parts.reload().send("bao.eu.example.com");
+                            w.runs.sent(0);
+                        },
+                        "in progress"),
+                small(
                         "cure-stepped-down",
                         w -> {
                             stepDown(w);
