@@ -53,7 +53,7 @@ public enum BadDay implements Option {
             "active-steps-down",
             "The active node steps down",
             "The active node steps down when the first reload arrives, and doesn’t carry it out. A few"
- + " seconds later, another node takes over."),
+                    + " seconds later, another node takes over."),
 
     TAKEOVER_WITHOUT_BINARY(
             "takeover-without-binary",
