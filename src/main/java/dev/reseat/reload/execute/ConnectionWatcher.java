@@ -236,7 +236,7 @@ final class ConnectionWatcher {
                                 : started(c));
             } else if (missing.isPresent() || reportedBefore(c)) {
                 readAsDown.add(config(c));
-                // Vault names no version either if only the database refuses the connection.
+                // A missing version doesn't tell whether the plugin or its database has failed.
                 results.add(
                         missing.isEmpty() && was != null && was.down()
                                 ? result(c, was.state(), was.words())

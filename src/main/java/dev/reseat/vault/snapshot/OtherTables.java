@@ -17,6 +17,8 @@ public record OtherTables(List<Listed> mounts, List<Unread> unread, List<String>
 
     public record Listed(MountLocation location, Mount mount) {}
 
+    /// A table that couldn't be read whole.
+    ///
     /// @param auth true for the table of auth methods, false for that of secrets engines
     /// @param why a clause
     public record Unread(Namespace namespace, boolean auth, String why) {}

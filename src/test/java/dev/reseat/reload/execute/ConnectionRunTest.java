@@ -186,7 +186,7 @@ class ConnectionRunTest {
                         "whether db-0/ › main has recovered, because only the engine’s reload can tell"),
                 check.untold());
 
-        // Vault names no version while it can't open the connection.
+        // Without a running version, the check itself sees that it is down.
         cluster.programs((_, _) -> known(Example.program("store", List.of(), OLD.sha256())))
                 .connections((engine, _) -> running(engine, Example.build("")));
         ReloadRun stillDown = stage.again(run, cluster);
