@@ -88,6 +88,7 @@ public final class ScriptedCluster extends PartialCluster {
     private Supplier<Part<List<Node>>> nodes = () -> Example.known(Example.threeNodes());
     private Function<String, Part<RaftPosition>> raft = _ -> Example.known(Example.NO_RAFT);
     private Duration start = Duration.ZERO;
+    private boolean holdsEarlier;
     private ExternalMounts external = ExternalMounts.NONE;
     private Supplier<Part<Map<MountPath, String>>> pins = () -> Example.known(Map.of());
     private Supplier<Part<List<RunningReload>>> running = () -> Example.known(List.of());
@@ -150,6 +151,12 @@ public final class ScriptedCluster extends PartialCluster {
     }
 
     /// Sets what the check before a change of the catalog reads.
+    /// Keeps the request of an earlier run open.
+    public ScriptedCluster holdingEarlierRequest() {
+        holdsEarlier = true;
+        return this;
+    }
+
     public ScriptedCluster versions(Part<Catalog> read) {
         versions = read;
         return this;
@@ -407,7 +414,7 @@ public final class ScriptedCluster extends PartialCluster {
 
     @Override
     public boolean holdsReload() {
-        return false;
+        return holdsEarlier;
     }
 
     @Override

@@ -280,6 +280,21 @@ class CatalogFinalCheckTest {
     }
 
     @Test
+    void aRemovalSaysToWaitWhileAnEarlierRequestKeepsOtherNamespacesUnread() throws Exception {
+        ClusterSnapshot read = withTeam(OtherTables.NONE);
+        ReloadPlan plan = plan(read, REMOVE);
+        ScriptedCluster cluster =
+                cluster(plan)
+                        .lists(read.withExternal(new Part.Awaited<>()))
+                        .holdingEarlierRequest();
+
+        String why = stage.run(cluster, plan).stopped().orElseThrow().why();
+
+        assertTrue(why.contains("while an earlier request is open"), why);
+        assertEquals(List.of(), cluster.sends());
+    }
+
+    @Test
     void aRemovalWarnsWhileNoOtherNamespaceIsRead() {
         ClusterSnapshot unread = withTeam(OtherTables.NONE).withExternal(new Part.Awaited<>());
         assertSays(plan(unread, REMOVE), WARNING, Code.USES_UNREAD, "other namespaces");

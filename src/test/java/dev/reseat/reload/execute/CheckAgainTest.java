@@ -16,11 +16,13 @@ import dev.reseat.reload.SimulatedRun;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.EventText;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.ui.runstate.VerdictBadge;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.snapshot.NodeRole;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
@@ -94,6 +96,18 @@ class CheckAgainTest {
 
         cluster.reads((_, _, _) -> new MountReading.NoMount());
         assertTrue(Damage.of(stage.again(later, cluster)).none(), "it was unmounted");
+    }
+
+    @Test
+    void theHeadlineCallsNoMountDownThatIsGone() throws Exception {
+        ReloadRun run = failedAtOneNode();
+        cluster.reads((_, _, _) -> new MountReading.NoMount());
+
+        ReloadRun later = stage.again(run, cluster);
+
+        assertEquals(
+                "No mount could be checked",
+                VerdictBadge.now(later, Damage.of(later), Optional.empty()));
     }
 
     @Test
