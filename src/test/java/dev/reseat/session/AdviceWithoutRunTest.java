@@ -48,6 +48,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// `status` and the details advise long after a run, when others may have changed the cluster.
 class AdviceWithoutRunTest {
@@ -268,6 +270,31 @@ class AdviceWithoutRunTest {
         rig.runs(BILLING, Plans.NEW);
 
         assertEquals(List.of("The reload of docs v2.0.0 isn’t finished for crm/."), unfinished());
+    }
+
+    /// The run that continues shares no mount with the last one.
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aReloadIsUnfinishedUntilAnyRunHasReachedItsOtherMounts(boolean continued)
+            throws JournalException {
+        Stream.of(BILLING, CRM).forEach(path -> rig.runs(path, Plans.OLD));
+        rig.record(
+                rig.plan(BILLING, CRM),
+                r -> r.sent(0).answered(0, FailureRig.failed(BILLING)).down(0, 0).closed());
+        rig.succeeds(rig.plan(BILLING), Plans.NEW);
+        rig.runs(BILLING, Plans.NEW);
+        if (continued) {
+            rig.succeeds(rig.plan(CRM), Plans.NEW);
+            rig.runs(CRM, Plans.NEW);
+        }
+        ReloadRun last =
+                rig.record(
+                        rig.plan(BILLING), r -> r.sent(0).done(0).seen(0, 0, Plans.NEW).closed());
+
+        Session session = rig.session();
+        NextSteps next = session.nextSteps(session.series(last), session.read());
+        assertEquals(continued, next.of(Kind.CONTINUE).isEmpty());
+        assertEquals(continued, unfinished().isEmpty());
     }
 
     @Test
