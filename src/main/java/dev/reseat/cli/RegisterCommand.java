@@ -7,6 +7,7 @@ import dev.reseat.release.Program;
 import dev.reseat.release.ProgramCheck;
 import dev.reseat.release.Release;
 import dev.reseat.release.ReleaseException;
+import dev.reseat.release.SavedProgram;
 import dev.reseat.release.VersionForm;
 import dev.reseat.release.VersionSteps;
 import dev.reseat.session.ExitCode;
@@ -285,8 +286,8 @@ final class RegisterCommand extends Subcommand {
                     form.command().isBlank() ? rules.nameToSave(found, form) : form.command();
             Path file = folder.resolve(Path.of(named.strip()).getFileName());
             try {
-                found.save(file, false);
-                out.say("Saved " + file);
+                SavedProgram saved = found.save(file, false);
+                out.say(saved.mayNotRun() ? Tone.WARNING : Tone.PLAIN, saved.sentences());
             } catch (ReleaseException e) {
                 throw new CommandFailure(CommandFailure.Code.FILE, e.why());
             }

@@ -179,11 +179,11 @@ public final class Program {
         return compared;
     }
 
-    /// Writes the program as an executable file, whole or not at all. A file that already holds it only gets its mode. Blocks.
+    /// Writes the program as an executable file, whole or not at all. A file that already holds it is kept. Blocks.
     ///
     /// @param mayReplace allows replacing a file with other content
-    public void save(Path file, boolean mayReplace) throws ReleaseException {
-        new ProgramCopy(this, file.toAbsolutePath(), Files::setPosixFilePermissions)
+    public SavedProgram save(Path file, boolean mayReplace) throws ReleaseException {
+        return new ProgramCopy(this, file.toAbsolutePath(), Files::setPosixFilePermissions)
                 .write(mayReplace);
     }
 }

@@ -1,6 +1,7 @@
 package dev.reseat.release;
 
 import dev.reseat.release.ReleaseException.Code;
+import dev.reseat.release.SavedProgram.Outcome;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -14,6 +15,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collections;
 import java.util.Set;
 
 /// Saves a program. Its file appears only once it has the sum that the user saw.
@@ -22,17 +24,26 @@ import java.util.Set;
 record ProgramCopy(Program program, Path target, Chmod chmod) {
     private static final Set<PosixFilePermission> MODE =
             Set.copyOf(PosixFilePermissions.fromString("rwxr-xr-x"));
+    private static final Set<PosixFilePermission> EXECUTE =
+            Set.copyOf(PosixFilePermissions.fromString("--x--x--x"));
 
     /// Lets a test refuse a mode, which no file system does to the file's owner.
     interface Chmod {
         void set(Path file, Set<PosixFilePermission> mode) throws IOException;
     }
 
-    void write(boolean mayReplace) throws ReleaseException {
+    SavedProgram write(boolean mayReplace) throws ReleaseException {
         try {
-            check(mayReplace);
-            if (keepInPlace()) {
-                return;
+            if (!program.present()) {
+                throw failed("Reseat has only its checksum");
+            }
+            if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
+                checkTarget();
+                if (holdsProgram(target)) {
+                    return keep();
+                } else if (!mayReplace) {
+                    throw failed("another file has that name");
+                }
             }
             Path part = Files.createTempFile(target.resolveSibling("."), ".reseat-", ".part");
             try {
@@ -42,6 +53,7 @@ record ProgramCopy(Program program, Path target, Chmod chmod) {
                 }
                 setMode(part);
                 Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+                return new SavedProgram(target, Outcome.WRITTEN);
             } finally {
                 Files.deleteIfExists(part);
             }
@@ -50,39 +62,47 @@ record ProgramCopy(Program program, Path target, Chmod chmod) {
         }
     }
 
-    private void check(boolean mayReplace) throws IOException, ReleaseException {
-        if (!program.present()) {
-            throw failed("Reseat has only its checksum");
-        } else if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
-            return;
-        } else if (!Files.isRegularFile(target)) {
+    private void checkTarget() throws IOException, ReleaseException {
+        if (!Files.isRegularFile(target)) {
             throw failed("something that isn’t a file has that name");
         } else if (program.packed() && Files.isSameFile(target, program.source().file().path())) {
             throw failed("that would replace its archive");
-        } else if (!mayReplace && !holdsProgram(target)) {
-            throw failed("another file has that name");
+        } else if (!Files.isReadable(target)) {
+            throw failed("you may not read the file with that name, which may hold it already");
         }
     }
 
     /// Keeps a file that already holds the program, because a new one would lose its owner and capabilities.
-    /// A symbolic link isn't kept, because its mode is that of a file which the user hasn't named.
-    ///
-    /// @return false if the target must be written
-    private boolean keepInPlace() {
-        try {
-            if (!Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS) || !holdsProgram(target)) {
-                return false;
-            }
-            setMode(target);
-            return true;
-        } catch (IOException _) {
-            // The folder may allow replacing a file that this user can't read or change.
-            return false;
+    /// A symbolic link gets no mode, because that is of a file which the user hasn't named.
+    private SavedProgram keep() throws IOException, ReleaseException {
+        SavedProgram kept = new SavedProgram(target, Outcome.KEPT);
+        if (!hasMode(target)) {
+            return kept;
         }
+        try {
+            if (!Files.isSymbolicLink(target)) {
+                setMode(target);
+            }
+        } catch (IOException _) {
+            // Only the owner may set a mode, and the present one may do.
+        }
+        Set<PosixFilePermission> mode = Files.getPosixFilePermissions(target);
+        if (Collections.disjoint(mode, EXECUTE)) {
+            throw new ReleaseException(
+                    Code.NOT_SAVED,
+                    kept.sentences() + " Nobody may run it, so first run: " + kept.chmod());
+        }
+        return mode.containsAll(EXECUTE) || Files.isExecutable(target)
+                ? kept
+                : new SavedProgram(target, Outcome.KEPT_FOR_OTHERS);
+    }
+
+    private static boolean hasMode(Path file) {
+        return Files.getFileAttributeView(file, PosixFileAttributeView.class) != null;
     }
 
     private void setMode(Path file) throws IOException {
-        if (Files.getFileAttributeView(file, PosixFileAttributeView.class) == null) {
+        if (!hasMode(file)) {
             return;
         }
         try {

@@ -6,9 +6,9 @@ import static dev.reseat.fakes.Shipped.file;
 import static dev.reseat.fakes.Shipped.zip;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -24,7 +24,6 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Saves over what is there. A file that keeps its date is still the same one, with its owner and capabilities.
@@ -59,8 +58,9 @@ class ProgramCopyTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aFileThatHoldsTheProgramIsKept(boolean mayReplace) throws Exception {
-        program.save(saved, mayReplace);
+        SavedProgram result = program.save(saved, mayReplace);
 
+        assertTrue(result.sentences().startsWith("Kept "), result::sentences);
         assertTrue(kept());
     }
 
@@ -75,8 +75,7 @@ class ProgramCopyTest {
     void anotherBuildOfTheSameSizeIsReplaced() throws Exception {
         Files.write(saved, elf(ARM64, "THE PLUGIN"));
 
-        program.save(saved, true);
-
+        assertEquals(SavedProgram.Outcome.WRITTEN, program.save(saved, true).outcome());
         assertArrayEquals(PROGRAM, Files.readAllBytes(saved));
     }
 
@@ -101,11 +100,7 @@ class ProgramCopyTest {
         assertTrue(Files.isSameFile(saved, second));
     }
 
-    @ParameterizedTest
-    @CsvSource({"rw-r--r--, false", "rwxr-xr-x, true"})
-    @DisabledOnOs(OS.WINDOWS)
-    void aFileOfAnotherOwnerIsReplacedOnlyForItsMode(String before, boolean kept) throws Exception {
-        chmod(before);
+    private SavedProgram saveAsAnotherUser() throws ReleaseException {
         ProgramCopy.Chmod notTheOwner =
                 (file, mode) -> {
                     if (file.equals(saved)) {
@@ -113,36 +108,49 @@ class ProgramCopyTest {
                     }
                     Files.setPosixFilePermissions(file, mode);
                 };
-
-        new ProgramCopy(program, saved, notTheOwner).write(false);
-
-        assertEquals(kept, kept());
-        assertEquals(EXECUTABLE, mode(saved));
-        assertArrayEquals(PROGRAM, Files.readAllBytes(saved));
+        return new ProgramCopy(program, saved, notTheOwner).write(true);
     }
 
-    /// Root can read it all the same, and keeps it.
+    @ParameterizedTest
+    @ValueSource(strings = {"rwxrwxr-x", "rwxr-xr-x", "rwxr-x---"})
+    @DisabledOnOs(OS.WINDOWS)
+    void aFileOfAnotherOwnerIsKeptWithItsMode(String before) throws Exception {
+        chmod(before);
+
+        assertEquals(SavedProgram.Outcome.KEPT, saveAsAnotherUser().outcome());
+        assertTrue(kept());
+        assertEquals(before, mode(saved));
+    }
+
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    void anUnreadableFileDoesNotStopAConfirmedSave() throws Exception {
+    void aKeptFileThatNobodyMayRunFailsWithItsCure() throws Exception {
+        chmod("rw-r--r--");
+
+        String why = assertThrows(ReleaseException.class, this::saveAsAnotherUser).why();
+
+        assertTrue(why.startsWith("Kept ") && why.endsWith("chmod 755 '" + saved + "'"), why);
+        assertTrue(kept());
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void anUnreadableFileIsNotReplaced() throws Exception {
         chmod("---------");
+        assumeFalse(Files.isReadable(saved), "root reads every file");
 
-        program.save(saved, true);
-
-        assertEquals(EXECUTABLE, mode(saved));
-        assertArrayEquals(PROGRAM, Files.readAllBytes(saved));
+        assertThrows(ReleaseException.class, () -> program.save(saved, true));
+        assertTrue(kept());
     }
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    void aSymbolicLinkIsReplacedAndItsFileLeftAlone() throws Exception {
-        chmod("rw-------");
+    void aSymbolicLinkIsKeptAndItsFileLeftAlone() throws Exception {
+        chmod("rwx------");
         Path link = Files.createSymbolicLink(folder.resolve("link"), saved);
 
-        program.save(link, false);
-
-        assertFalse(Files.isSymbolicLink(link));
-        assertEquals(EXECUTABLE, mode(link));
-        assertEquals("rw-------", mode(saved));
+        assertEquals(SavedProgram.Outcome.KEPT, program.save(link, false).outcome());
+        assertTrue(Files.isSymbolicLink(link));
+        assertEquals("rwx------", mode(saved));
     }
 }

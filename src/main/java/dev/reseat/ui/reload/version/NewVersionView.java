@@ -238,7 +238,7 @@ public final class NewVersionView extends Overlay {
             }
             if (saving instanceof ReleaseModel.Saving.Done(var saved)) {
                 proposed = "";
-                command.setText(String.valueOf(saved.getFileName()));
+                command.setText(String.valueOf(saved.file().getFileName()));
             }
         } else if (!(now instanceof ReleaseModel.State.None)) {
             fill(Optional.empty());

@@ -113,8 +113,16 @@ record ReleaseCard(ReleaseModel model, NewVersion rules, VersionForm form, Consu
         return switch (saving) {
             case Saving.NotYet _ -> TextLine.plain("");
             case Saving.Running _ -> TextLine.muted(Messages.text("version.save.running"));
-            case Saving.Done(var file) ->
-                    new TextLine(TextLine.Mark.GOOD, Messages.text("version.save.done", file));
+            case Saving.Done(var saved) ->
+                    switch (saved.outcome()) {
+                        case WRITTEN ->
+                                new TextLine(
+                                        TextLine.Mark.GOOD,
+                                        Messages.text("version.save.done", saved.file()));
+                        case KEPT -> new TextLine(TextLine.Mark.GOOD, saved.sentences());
+                        case KEPT_FOR_OTHERS ->
+                                new TextLine(TextLine.Mark.WARNING, saved.sentences());
+                    };
             case Saving.Failed(var why) -> new TextLine(TextLine.Mark.BAD, why);
         };
     }

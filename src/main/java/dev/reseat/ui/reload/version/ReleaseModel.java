@@ -3,6 +3,7 @@ package dev.reseat.ui.reload.version;
 import dev.reseat.release.Program;
 import dev.reseat.release.Release;
 import dev.reseat.release.ReleaseException;
+import dev.reseat.release.SavedProgram;
 import dev.reseat.ui.state.Threads;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,7 +41,7 @@ final class ReleaseModel {
 
         record Running() implements Saving {}
 
-        record Done(Path file) implements Saving {}
+        record Done(SavedProgram saved) implements Saving {}
 
         record Failed(String why) implements Saving {}
     }
@@ -91,8 +92,8 @@ final class ReleaseModel {
                     new State.Taken(release, program, new Saving.Running()),
                     () -> {
                         try {
-                            program.save(file, mayReplace);
-                            return new State.Taken(release, program, new Saving.Done(file));
+                            SavedProgram saved = program.save(file, mayReplace);
+                            return new State.Taken(release, program, new Saving.Done(saved));
                         } catch (ReleaseException e) {
                             return new State.Taken(release, program, new Saving.Failed(e.why()));
                         }
