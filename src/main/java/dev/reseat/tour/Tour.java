@@ -6,7 +6,6 @@ import dev.reseat.reload.Verdict;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.session.Approval;
-import dev.reseat.session.Connection;
 import dev.reseat.session.ExitCode;
 import dev.reseat.session.JournaledRuns;
 import dev.reseat.session.Refusal;
@@ -275,14 +274,22 @@ public final class Tour {
         draw(stage -> stage.pictureWithPanel("plan"));
         Optional<ReloadRun> run = reload(plan);
         if (run.isEmpty()) {
-            return unsent(
-                    Verdict.Word.REFUSED,
-                    "Nothing was reloaded. " + refusal().why(),
-                    ExitCode.ATTENTION);
+            return unsent(Verdict.Word.REFUSED, explained(refusal()), ExitCode.ATTENTION);
         }
         return AttentionNeeded.after(run.get()) || !run.get().finished()
                 ? ExitCode.ATTENTION
                 : ExitCode.DONE;
+    }
+
+    /// Names the command that takes the consent which a tour can't give.
+    private static String explained(Refusal refusal) {
+        String why = "Nothing was reloaded. " + refusal.why();
+        return switch (refusal.code()) {
+            case NAME_MISSING -> why + " A tour can’t do that, so use: reseat reload --mount PATH";
+            case RISK_NOT_ACCEPTED ->
+                    why + " A tour accepts no risk, so use: reseat reload --mount PATH";
+            default -> why;
+        };
     }
 
     /// The mounts of the first plugin that needs a reload.
@@ -357,7 +364,7 @@ public final class Tour {
             draw(stage -> stage.picture("confirm"));
         }
         sending = true;
-        if (!send(plan, Set.of(Check.Code.UNSEEN_NODES))) {
+        if (!send(plan, request.realServer() ? Set.of() : Set.of(Check.Code.UNSEEN_NODES))) {
             return Optional.empty();
         }
         draw(this::progress);
@@ -372,14 +379,12 @@ public final class Tour {
         return Optional.of(run);
     }
 
-    /// Approves the choice of a plan. Naming the mounts on the command line counts as typing the connection's name.
+    /// Approves the choice of a plan. Nobody types the connection's name, so the session refuses production.
     ///
     /// @return false if a rule of safety refuses it
     private boolean send(ReloadPlan plan, Set<Check.Code> accepted) throws Stuck {
-        models.run(() -> {
-            String name = model.connectionProperty().get().map(Connection::name).orElse("");
-            program.reload().begin(Approval.of(plan).unreviewed().accepting(accepted).named(name));
-        });
+        models.run(
+                () -> program.reload().begin(Approval.of(plan).unreviewed().accepting(accepted)));
         if (awaitState("the reload has begun", s -> !(s instanceof ReloadState.Starting))
                 .run()
                 .isPresent()) {

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.practice.BadDay;
+import dev.reseat.practice.PracticeCluster;
+import dev.reseat.practice.SimulatedServer;
 import dev.reseat.session.ExitCode;
 import dev.reseat.tour.ModelThread;
 import dev.reseat.tour.Tour;
@@ -32,9 +35,23 @@ class UnattendedReloadTest {
     private final List<String> lines = new ArrayList<>();
 
     private int run() throws ModelThread.Stuck {
+        return run(Map.of());
+    }
+
+    private int tourOf(PracticeCluster server) throws ModelThread.Stuck {
+        return tourOf(server.activeAddress().toString(), server);
+    }
+
+    private int tourOf(String address, PracticeCluster server) throws ModelThread.Stuck {
+        options.tourServer = true;
+        options.tourMounts.add("auth/corp");
+        return run(Map.of("BAO_ADDR", address, "BAO_TOKEN", server.token()));
+    }
+
+    private int run(Map<String, String> variables) throws ModelThread.Stuck {
         try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
             ModelThread models = new ModelThread(thread);
-            try (App app = models.call(() -> OpenProgram.app(folder, Map.of(), thread))) {
+            try (App app = models.call(() -> OpenProgram.app(folder, variables, thread))) {
                 return new Tour(options.tourInto(folder), app.tourProgram(), models, lines::add)
                         .walk();
             }
@@ -84,6 +101,41 @@ class UnattendedReloadTest {
         assertEquals("refused", verdict(), "that of an earlier tour is gone");
         assertTrue(
                 all().contains("Nothing was reloaded. v0.9.2 doesn’t start on bao-3"), this::all);
+    }
+
+    @Test
+    void aNamedMountOfALocalServerIsReloaded() throws Exception {
+        try (PracticeCluster server =
+                PracticeCluster.start(SimulatedServer.OPENBAO_2_7_2, BadDay.ALL_WELL)) {
+            assertEquals(ExitCode.DONE, tourOf(server), this::all);
+        }
+    }
+
+    @Test
+    void productionIsLeftToTheCommand() throws Exception {
+        try (PracticeCluster server =
+                PracticeCluster.start(SimulatedServer.OPENBAO_2_7_2, BadDay.ALL_WELL)) {
+            Files.writeString(
+                    folder.resolve("connections.json"),
+                    "[{\"name\": \"prod\", \"address\": \"%s\", \"environment\": \"production\"}]"
+                            .formatted(server.activeAddress()));
+            assertEquals(ExitCode.ATTENTION, tourOf(server), this::all);
+        }
+        assertEquals("refused", verdict());
+        assertTrue(all().matches("(?s).*production.*reseat reload.*"), this::all);
+    }
+
+    @Test
+    void unseenNodesAreLeftToTheCommand() throws Exception {
+        try (PracticeCluster server =
+                        PracticeCluster.start(SimulatedServer.OPENBAO_2_7_2, BadDay.ALL_WELL);
+                HeldServer balancer = new HeldServer(server.activeAddress(), false)) {
+            balancer.letGo();
+            assertEquals(ExitCode.ATTENTION, tourOf(balancer.address(), server), this::all);
+            assertEquals(0, balancer.reloads());
+        }
+        assertEquals("refused", verdict());
+        assertTrue(all().matches("(?s).*accepts no risk.*reseat reload.*"), this::all);
     }
 
     @Test
