@@ -301,10 +301,10 @@ class CommandsTest {
     void aQuestionRepeatsTheRisksOnlyIfCopyCommandsStandBetween() {
         CommandUser vault = at(SimulatedServer.VAULT_2_0, BadDay.ALL_WELL);
         String asked = vault.types("").json("reload --due").refused(3, "WITHDRAWN").err();
-        assertTrue(asked.matches("(?s).*scp -p.*warning .*\\[NEEDS_FILE].*Go on.*"), asked);
+        assertTrue(asked.matches("(?s).*copy_file .*warning .*\\[NEEDS_FILE].*Go on.*"), asked);
 
         String printed = vault.run("reload --due --dry-run").out();
-        assertFalse(printed.matches("(?s).*scp -p.*warning .*"), printed);
+        assertFalse(printed.matches("(?s).*copy_file .*warning .*"), printed);
 
         String withoutLoop = user().types("").json("reload --due").err();
         assertEquals(1, withoutLoop.lines().filter(line -> line.startsWith("Plan: ")).count());

@@ -87,7 +87,7 @@ class PlanTextTest {
         for (String once :
                 Stream.concat(
                                 files.values().stream(),
-                                Stream.of("PLUGIN_DIRECTORY", "SSH_HOST_OF_bao-1", "scp "))
+                                Stream.of("PLUGIN_DIRECTORY", "SSH_HOST_OF_bao-1", "ssh -T "))
                         .toList()) {
             assertEquals(1, text.lines().filter(line -> line.contains(once)).count(), once);
         }

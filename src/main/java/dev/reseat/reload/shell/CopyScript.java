@@ -25,29 +25,25 @@ public final class CopyScript {
     private static final String SET_HOSTS = "set -- ";
     private static final String UNKNOWN_HOSTS = SET_HOSTS + "SSH_HOSTS_OF_THE_STANDBYS";
     private static final String SAMPLE_CALL = "copy_file FILE SHA256 \"$@\"";
-    private static final String COPY_FILE = "copy_file";
-    private static final String COPY_FOLDER = "copy_folder";
+    private static final String COPY_FILE = "copy_file ";
     private static final String UNKNOWN_FILE_NOTE =
             ": 'Also replace each FILE near the end with the name of the plugin file whose sha256 follows it.'";
-    private static final String FOLDER_NOTE =
-            ": 'The folder of a signed release replaces the one on each host, with the owner and mode that it has here."
-                    + " Check both first, because a wrong one takes mounts down at the next failover.'";
     private static final String TEMPLATE = withoutComments();
 
     private CopyScript() {}
 
-    /// Copies a file to each node on which it can't be good. Without a sum, that is every node.
+    /// Copies a file to each node that lacks it, or has it with another sum than the registered one.
     ///
     /// @param nodes empty if they aren't known
     public static String ofFile(String file, PluginBuild build, List<String> nodes) {
-        return script(hosts(nodes), Set.of(call(COPY_FILE, file, build)));
+        return script(hosts(nodes), Set.of(call(file, build)));
     }
 
-    /// Copies the folder of a signed release to every node.
+    /// Copies the folder of a signed release to each node that lacks it.
     ///
     /// @param nodes empty if they aren't known
     public static String ofFolder(ReleaseFolder folder, PluginBuild build, List<String> nodes) {
-        return script(hosts(nodes), Set.of(call(COPY_FOLDER, folder.file(), build)));
+        return ofFile(folder.file(), build, nodes);
     }
 
     /// Returns true if a command copies files, also one that an earlier release has stored.
@@ -80,42 +76,29 @@ public final class CopyScript {
         return command.lines().filter(line -> line.startsWith(SET_HOSTS)).findFirst();
     }
 
+    /// A stored plan can have `copy_folder`, with the same arguments.
     private static List<String> callsIn(String command) {
         return command.lines()
-                .filter(line -> isCall(line, COPY_FILE) || isCall(line, COPY_FOLDER))
+                .map(line -> line.replaceFirst("^copy_folder ", COPY_FILE))
+                .filter(line -> line.startsWith(COPY_FILE))
                 .toList();
     }
 
-    private static boolean isCall(String line, String function) {
-        return line.startsWith(function + " ");
-    }
-
     private static String script(String hosts, Set<String> calls) {
-        String script = TEMPLATE;
-        for (String function : List.of(COPY_FILE, COPY_FOLDER)) {
-            if (calls.stream().noneMatch(call -> isCall(call, function))) {
-                script = script.replaceFirst("(?ms)^" + function + "\\(\\) \\{$.*?^\\}\n", "");
-            }
-        }
-        return script.replace(UNKNOWN_HOSTS, withNotes(hosts, calls))
+        return TEMPLATE.replace(UNKNOWN_HOSTS, withNote(hosts, calls))
                 .replace(SAMPLE_CALL, String.join("\n", calls));
     }
 
-    /// Puts the notes for these calls below the hosts, where the user fills in before pasting.
-    private static String withNotes(String hosts, Set<String> calls) {
-        List<String> lines = new ArrayList<>(List.of(hosts));
-        if (calls.stream().anyMatch(call -> isCall(call, COPY_FILE + " " + UNKNOWN_FILE))) {
-            lines.add(UNKNOWN_FILE_NOTE);
-        }
-        if (calls.stream().anyMatch(call -> isCall(call, COPY_FOLDER))) {
-            lines.add(FOLDER_NOTE);
-        }
-        return String.join("\n", lines);
+    /// Puts the note for these calls below the hosts, where the user fills in before pasting.
+    private static String withNote(String hosts, Set<String> calls) {
+        return calls.stream().anyMatch(call -> call.startsWith(COPY_FILE + UNKNOWN_FILE + " "))
+                ? hosts + "\n" + UNKNOWN_FILE_NOTE
+                : hosts;
     }
 
-    private static String call(String function, String path, PluginBuild build) {
+    private static String call(String path, PluginBuild build) {
         String sum = build.withoutSum() ? "" : build.sha256().replaceAll("\\W", "");
-        return "%s %s '%s' \"$@\"".formatted(function, path, sum);
+        return COPY_FILE + "%s '%s' \"$@\"".formatted(path, sum);
     }
 
     private static String hosts(List<String> nodes) {

@@ -61,7 +61,7 @@ class CommandsInAShellTest {
 
         ToolRun run = hosts.paste(loop("docs"), shell + " < \"$0\"");
 
-        assertFalse(run.out().matches("(?s).*(sent to bao-1|WARNING|terminal).*"), run::out);
+        assertFalse(run.out().matches("(?s).*(copied docs to bao-1|WARNING|terminal).*"), run::out);
         assertEquals(GOOD, hosts.file("bao-2/docs"));
         assertEquals("", run.err());
         assertEquals(0, run.exit());
@@ -69,7 +69,7 @@ class CommandsInAShellTest {
 
     /// A static busybox prefers its own tools to the stand-ins.
     private void needs(String shell) throws IOException {
-        String owner = hosts.paste(shell + " -c 'stat -c %a:%U:%G docs'").out();
+        String owner = hosts.paste(shell + " -c 'stat -L -c %a:%U:%G docs'").out();
         assumeTrue(owner.contains("vault:vault"), shell + " is missing, or has its own stat");
     }
 
@@ -103,7 +103,7 @@ class CommandsInAShellTest {
 
         ToolRun run = copy();
 
-        assertTrue(run.out().contains("WARNING: not copied: the check of docs on bao-1"), run::out);
+        assertTrue(run.out().contains("WARNING: the check of docs on bao-1"), run::out);
         assertEquals(GOOD, hosts.file("bao-2/docs"));
         assertEquals(1, run.exit());
     }
@@ -126,30 +126,56 @@ class CommandsInAShellTest {
 
     @Test
     void aFileWhoseSumCannotBeComputedIsKept() throws IOException {
-        hosts.standIn("sha256sum", "[ \"$1\" = -c ] && command -p sha256sum -c");
-        hosts.put("bao-1/docs", "right", "755", "vault:vault");
+        hosts.put("bao-1/docs", "older", "755", "vault:vault");
+        hosts.close("bao-1/docs");
 
         assertEquals(1, copy().exit());
-        assertEquals("right 755 vault:vault", hosts.file("bao-1/docs"));
+        assertEquals("older 755 vault:vault", hosts.file("bao-1/docs"));
     }
 
+    /// Old uutils pass each `-c`.
     @Test
-    void aCopyThatArrivesDamagedReplacesNothing() throws IOException {
-        hosts.standIn("scp", "echo righ > \"../${3%%:*}/${3#*:}\"");
+    void aWrongOriginalIsFoundWhateverTheCheckOptionSays() throws IOException {
+        hosts.standIn("sha256sum", "[ \"$1\" = -c ] || command -p sha256sum \"$@\"");
+        hosts.put("active/docs", "wrong", "750", "vault:vault");
+
+        assertEquals(1, copy().exit());
+        assertEquals(List.of(), hosts.names("bao-1"));
+    }
+
+    /// The copy arrives damaged, fills the disk, or is cut off.
+    @ParameterizedTest
+    @ValueSource(strings = {"true", "false", "kill -HUP $PPID"})
+    void aFailedCopyReplacesNothingAndLeavesNothing(String end) throws IOException {
+        hosts.standIn(
+                "tar",
+                "command -p tar \"$@\"; [ $1 = -xpf ] || exit 0; echo righ > $4/docs; " + end);
         hosts.put("bao-1/docs", "older", "750", "vault:vault");
-
-        assertEquals(1, copy().exit());
-        assertEquals("older 750 vault:vault", hosts.file("bao-1/docs"));
-    }
-
-    @Test
-    void aFailedCopyNamesTheFileThatItLeaves() throws IOException {
-        hosts.standIn("scp", "echo righ > \"../${3%%:*}/${3#*:}\"; false");
 
         ToolRun run = copy();
 
-        assertTrue(Files.exists(folder.resolve("bao-1/docs.new")));
-        assertTrue(run.out().contains("bao-1 has failed, and may have left ./docs.new"), run::out);
+        assertTrue(run.out().contains("the copy of docs to bao-1 has failed"), run::out);
+        assertEquals(1, run.exit());
+        assertEquals("older 750 vault:vault", hosts.file("bao-1/docs"));
+        assertEquals(List.of("docs"), hosts.names("bao-1"));
+        assertEquals(List.of(), hosts.names("bao-2"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"fd00::1", "ssh:root@bao:2222"})
+    void aHostWithColonsAndNamesWithBlanksWork(String host) throws IOException {
+        hosts.put("active/my plugins/my docs", "right", "750", "vault:vault");
+        Files.createDirectories(folder.resolve(host + "/my plugins"));
+        hosts.standIn("ssh", "cd \"../../$2\" && exec sh -c \"$3\"");
+
+        ToolRun run =
+                hosts.paste(
+                        CopyScript.ofFile("'my docs'", BUILD, List.of("bao-1"))
+                                .replace("PLUGIN_DIRECTORY", "'my plugins'")
+                                .replace("SSH_HOST_OF_bao-1", host));
+
+        assertEquals(0, run.exit(), run::out);
+        assertEquals(GOOD, hosts.file(host + "/my plugins/my docs"));
     }
 
     @Test
@@ -163,26 +189,37 @@ class CommandsInAShellTest {
         assertEquals(GOOD, hosts.file("bao-2/docs"));
     }
 
+    @Test
+    void anOriginalThatTheLoginMayNotReadIsNotCalledWrong() throws IOException {
+        hosts.close("active/docs");
+
+        ToolRun run = copy();
+
+        assertTrue(
+                run.out().contains("may not read it") && !run.out().contains("sha256"), run::out);
+        assertEquals("missing", hosts.file("bao-1/docs"));
+    }
+
     /// The function stands for a login that isn't the original's owner.
-    @ParameterizedTest
-    @CsvSource({"-r, you may not read it, missing", "-x, copied docs, right 750 vault:vault"})
-    void theRightsOfTheLoginAreNoFaultOfTheOriginal(String denied, String says, String copy)
-            throws IOException {
-        String login = "test() { [ \"$1\" != %s ] && [ \"$@\" ]; }\n".formatted(denied);
+    @Test
+    void anOriginalThatOnlyOthersMayRunIsCopied() throws IOException {
+        hosts.paste("test() { [ \"$1\" != -x ] && [ \"$@\" ]; }\n" + loop("docs"));
 
-        ToolRun run = hosts.paste(login + loop("docs"));
-
-        assertTrue(run.out().contains(says) && !run.out().contains("sha256"), run::out);
-        assertEquals(copy, hosts.file("bao-1/docs"));
+        assertEquals(GOOD, hosts.file("bao-1/docs"));
     }
 
     @Test
-    void aFileWithoutAnyRightsIsMended() throws IOException {
-        hosts.put("bao-1/docs", "right", "0", "vault:vault");
+    void aDifferenceEndsWithOneUntilItsPrintedCureIsRun() throws IOException {
+        hosts.put("bao-1/docs", "right", "640", "vault:vault");
 
-        copy();
+        ToolRun run = copy();
 
-        assertEquals(GOOD, hosts.file("bao-1/docs"));
+        assertEquals(1, run.exit());
+        assertEquals("right 640 vault:vault", hosts.file("bao-1/docs"));
+        String cure =
+                run.out().lines().findFirst().orElseThrow().replaceFirst(".*run this there: ", "");
+        hosts.paste("cd ../bao-1 && " + cure);
+        assertEquals(0, copy().exit());
     }
 
     @ParameterizedTest
@@ -198,10 +235,8 @@ class CommandsInAShellTest {
     @ValueSource(strings = {"4711:4711", "corp\\tools:domain users", "it's:$(exit)"})
     void anyOwnerArrivesAsItIs(String owner) throws IOException {
         hosts.put("active/docs", "right", "750", owner);
-        hosts.put("bao-1/docs", "right", "700", "root:root");
 
-        copy();
-
+        assertEquals(0, copy().exit());
         assertEquals("right 750 " + owner, hosts.file("bao-1/docs"));
     }
 
@@ -213,13 +248,15 @@ class CommandsInAShellTest {
         ToolRun run = copy();
 
         assertEquals("right 700 vault:vault", hosts.file("bao-1/docs"));
-        assertEquals("right 750 root:root", hosts.file("bao-2/docs"));
-        assertTrue(run.out().matches("(?s).*WARNING: kept.*WARNING: check the owner.*"), run::out);
-        assertEquals(0, run.exit());
+        assertEquals(GOOD, hosts.file("bao-2/docs"));
+        assertTrue(
+                run.out().matches("(?s).*bao-1 has unknown rights.*bao-2 has unknown rights.*"),
+                run::out);
+        assertEquals(1, run.exit());
     }
 
     @Test
-    void theModeOutlastsTheChangeOfOwner() throws IOException {
+    void theWholeModeArrives() throws IOException {
         hosts.put("active/docs", "right", "2750", "vault:vault");
 
         copy();
@@ -228,13 +265,32 @@ class CommandsInAShellTest {
     }
 
     @Test
-    void withoutASumNoFileCountsAsRight() throws IOException {
+    void withoutASumOnlyAMissingFileIsCopied() throws IOException {
         hosts.put("bao-1/docs", "wrong", "750", "vault:vault");
         Plugin row = Example.row("docs/", "docs", new PluginBuild(BUILD.version(), ""));
 
-        hosts.paste(StandbyFilesTest.files(row, "docs").command());
+        ToolRun run = hosts.paste(StandbyFilesTest.files(row, "docs").command());
 
-        assertEquals(GOOD, hosts.file("bao-1/docs"));
+        assertTrue(run.out().contains("docs on bao-1 has another sha256"), run::out);
+        assertEquals(1, run.exit());
+        assertEquals("wrong 750 vault:vault", hosts.file("bao-1/docs"));
+        assertEquals(GOOD, hosts.file("bao-2/docs"));
+    }
+
+    @Test
+    void aReleasesFolderThatExistsIsOnlyCompared() throws IOException {
+        String release = "docs_2.0.0_linux_amd64";
+        hosts.put("active/" + release + "/docs", "right", "750", "vault:vault");
+        hosts.put("active/" + release + "/metadata.json", "signed", "640", "vault:vault");
+        hosts.put("bao-1/" + release + "/docs", "wrong", "750", "vault:vault");
+
+        ToolRun run = hosts.paste(loop(release + "/docs"));
+
+        assertTrue(run.out().contains("/docs on bao-1 has another sha256"), run::out);
+        assertTrue(run.out().contains("/metadata.json on bao-1 is missing"), run::out);
+        assertEquals(1, run.exit());
+        assertEquals("wrong 750 vault:vault", hosts.file("bao-1/" + release + "/docs"));
+        assertEquals("signed 640 vault:vault", hosts.file("bao-2/" + release + "/metadata.json"));
     }
 
     @ParameterizedTest

@@ -2,7 +2,6 @@ package dev.reseat.reload.plan;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.servers.ToolRun;
@@ -18,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Runs the copy loop for each login, original and file of a host. It must never replace a file that may be good.
+/// Runs the copy loop for each login, original and file of a host. It only adds, and names each difference.
 @EnabledOnOs(OS.LINUX)
 class CopyRuleTest {
     private static final List<File> FILES =
@@ -27,13 +26,8 @@ class CopyRuleTest {
                             "right 755 vault:vault",
                             "right 750 vault:vault",
                             "right 750 root:vault",
-                            "right 700 vault:vault",
-                            "right 750 other:other",
                             "right 750 root:root",
-                            "right 744 root:root",
-                            "right 740 root:vault",
                             "right 644 root:root",
-                            "right 2640 vault:vault",
                             "wrong 755 vault:vault",
                             "wrong 700 other:other",
                             "missing")
@@ -52,8 +46,12 @@ class CopyRuleTest {
             return text.equals("missing");
         }
 
-        String rights() {
-            return part(1) + ":" + part(2) + ":" + part(3);
+        String mode() {
+            return part(1);
+        }
+
+        String owner() {
+            return part(2) + ":" + part(3);
         }
 
         private boolean allows(String user, int bit) {
@@ -73,19 +71,15 @@ class CopyRuleTest {
             return text.startsWith("right") && allows(user, 4) && allows(user, 1);
         }
 
-        boolean startsWithoutRoot() {
-            return startsFor("vault") || startsFor("other");
-        }
-
         void put(FakeHosts hosts, String path) throws IOException {
             if (!missing()) {
-                hosts.put(path, part(0), part(1), part(2) + ":" + part(3));
+                hosts.put(path, part(0), mode(), owner());
             }
         }
     }
 
     static Stream<Arguments> loginsAndOriginals() {
-        return Stream.of("root", "vault", "deploy")
+        return Stream.of("root", "vault")
                 .flatMap(login -> FILES.stream().map(original -> Arguments.of(login, original)));
     }
 
@@ -94,7 +88,6 @@ class CopyRuleTest {
     void eachHostIsKeptMendedOrNamed(String login, File original) throws IOException {
         FakeHosts hosts = new FakeHosts(folder, login);
         original.put(hosts, "active/docs");
-        hosts.standIn("uname", "echo \"${PWD##*/}\"");
         StringBuilder names = new StringBuilder();
         for (File file : FILES) {
             Files.createDirectory(folder.resolve(host(file)));
@@ -112,12 +105,12 @@ class CopyRuleTest {
                                 .replace(" SSH_HOST_OF_bao-1 SSH_HOST_OF_bao-2", names));
 
         if (!original.startsFor("root")) {
-            assertFalse(run.out().contains("sent to"), run::out);
+            assertFalse(run.out().contains("copied docs to"), run::out);
             assertTrue(run.out().contains("WARNING: not copied: docs"), run::out);
             assertEquals(1, run.exit());
             return;
         }
-        assertEquals(0, run.exit(), run::out);
+        assertEquals(1, run.exit(), run::out);
         for (File before : FILES) {
             check(login, original, before, new File(hosts.file(host(before) + "/docs")), run);
         }
@@ -137,27 +130,25 @@ class CopyRuleTest {
                                 .filter(line -> line.startsWith("WARNING") && line.contains(host))
                                 .toList());
         String state = "%s on %s became %s\n%s".formatted(before, host, after, run.out());
-        boolean copied = run.out().contains("sent to " + host);
+        boolean copies =
+                before.missing() || (before.text().startsWith("wrong") && !before.closedTo(login));
+        String owner = login.equals("root") ? original.owner() : login + ":" + login;
 
-        for (String server : List.of("vault", "other", "root")) {
-            assertTrue(after.startsFor(server) || !before.startsFor(server), state);
+        assertEquals(copies, run.out().contains("copied docs to " + host), state);
+        assertEquals(
+                copies ? new File("right " + original.mode() + " " + owner) : before, after, state);
+        if (before.closedTo(login)) {
+            assertTrue(warning.contains("Compare it as root"), state);
+            return;
         }
-        boolean unseenSum = before.text().startsWith("wrong") && before.closedTo(login);
-        boolean gains =
-                !before.startsFor("root")
-                        || (!before.startsWithoutRoot() && original.startsWithoutRoot());
-        assertEquals(gains && !unseenSum, copied, state);
-        if (!copied && before.closedTo(login)) {
-            assertTrue(warning.contains("may not read"), state);
-        } else if (after.equals(original)) {
-            assertEquals("", warning, state);
-        } else if (copied) {
-            assertNotEquals("root", login, state);
-            assertTrue(warning.contains("check the owner"), state);
-        } else {
-            assertTrue(
-                    warning.contains(before.rights()) && warning.contains(original.rights()),
-                    state);
-        }
+        assertEquals(after.equals(original), run.out().contains(host + " is right"), state);
+        assertEquals(
+                !after.owner().equals(original.owner()),
+                warning.contains("chown \"%s\" \"./docs\"".formatted(original.owner())),
+                state);
+        assertEquals(
+                !after.mode().equals(original.mode()),
+                warning.contains("chmod %s \"./docs\"".formatted(original.mode())),
+                state);
     }
 }

@@ -10,14 +10,18 @@ import dev.reseat.vault.plugins.PluginBuild;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /// Hosts for a plan's shell commands. Each is a folder, and the user is on `active`.
 ///
-/// Only root could change a real owner. So the stand-ins keep it in `FILE.owner`, which a rename takes along. The login may not
-/// read a file that has `FILE.closed` beside it.
+/// Only root could change a real owner. So the stand-ins keep it in the file's date, which `tar` and a rename take along.
+/// The login may not read a file that has `FILE.closed` beside it.
 final class FakeHosts {
     /// Has the sum of the line `right`.
     static final PluginBuild BUILD =
@@ -27,14 +31,17 @@ final class FakeHosts {
 
     static final Plugin ROW = Example.row("docs/", "docs", BUILD);
 
+    private static final long FIRST_DATE = 1_000_000_000;
+
     private final Path folder;
     private final String login;
+    private final List<String> owners = new ArrayList<>();
 
     /// @param login the user as whom `ssh` logs in
     FakeHosts(Path folder, String login) throws IOException {
         this.folder = folder;
         this.login = login;
-        for (String name : List.of("bin", "active", "bao-1", "bao-2")) {
+        for (String name : List.of("bin", "owners", "active", "bao-1", "bao-2")) {
             Files.createDirectories(folder.resolve(name));
         }
         standIn(
@@ -42,30 +49,38 @@ final class FakeHosts {
                 """
                 [ "$1" = -T ] && shift || echo "asked for a terminal"
                 cd "../$1" || exit 255
-                exec sh -c 'test() { case $1 in -r) [ ! -e "$2.closed" ] || return; esac; [ "$@" ]; }; '"$2"
+                exec sh -c "$2"
                 """);
         standIn(
-                "scp",
+                "tar",
                 """
-                to=../${3%%:*}/${3#*:}
-                cp -p "$2" "$to" && echo "$LOGIN:$LOGIN" > "$to.owner" && echo "sent to ${3%%:*}"
-                """);
+                command -p tar "$@" || exit
+                [ "$1" != -xpf ] || [ "$LOGIN" = root ] || find "$4" -type f -exec touch -d @%d {} +
+                """
+                        .formatted(dateOf(login + ":" + login)));
         standIn(
-                "chown",
-                """
-                [ "$LOGIN" = root ] || [ "$2" = "$LOGIN:$LOGIN" ] || exit
-                [ "$2" != '?' ] && chmod g-s "$3" && printf '%s\\n' "$2" > "$3.owner"
-                """);
-        standIn("mv", "command -p mv \"$1\" \"$2\" && command -p mv \"$1.owner\" \"$2.owner\"");
+                "sha256sum",
+                "[ ! -e \"$(readlink /proc/$$/fd/0).closed\" ] && command -p sha256sum \"$@\"");
         standIn(
                 "stat",
                 """
-                [ "$2" != %A ] || { command -p stat "$@"; exit; }
-                for file; do :; done
-                read -r owner < "$file.owner" || exit
-                case $2:$owner in *%G:[0-9]*) owner=UNKNOWN:UNKNOWN;; *%g:root:root) owner=0:0;; *%g:[a-z]*) owner=998:998;; esac
-                command -p stat --printf %a: "$file" && printf '%s\\n' "$owner"
+                [ "$3" != %A ] || { command -p stat "$@"; exit; }
+                date=$(command -p stat -L -c %Y "$4") || exit
+                known=${0%/bin/*}/owners/$date owner=root:root
+                [ ! -e "$known" ] || read -r owner < "$known"
+                case $3:$owner in *%G:[0-9]*) owner=UNKNOWN:UNKNOWN;; *%g:root:root) owner=0:0;; *%g:[a-z]*) owner=998:998;; esac
+                command -p stat -L --printf %a: "$4" && printf '%s\\n' "$owner"
                 """);
+    }
+
+    /// Returns the date that stands for an owner, in seconds.
+    private long dateOf(String owner) throws IOException {
+        if (!owners.contains(owner)) {
+            owners.add(owner);
+        }
+        long date = FIRST_DATE + owners.indexOf(owner);
+        Files.writeString(folder.resolve("owners/" + date), owner + "\n");
+        return date;
     }
 
     void standIn(String name, String script) throws IOException {
@@ -79,7 +94,7 @@ final class FakeHosts {
         Path file = folder.resolve(path);
         Files.createDirectories(file.getParent());
         Files.writeString(file, content + "\n");
-        Files.writeString(folder.resolve(path + ".owner"), owner + "\n");
+        Files.setLastModifiedTime(file, FileTime.from(dateOf(owner), TimeUnit.SECONDS));
         Files.setAttribute(file, "unix:mode", Integer.parseInt(mode, 8));
     }
 
@@ -98,7 +113,17 @@ final class FakeHosts {
                 .formatted(
                         Files.readString(file).strip(),
                         (int) Files.getAttribute(file, "unix:mode") & 07777,
-                        Files.readString(folder.resolve(path + ".owner")).strip());
+                        owners.get(
+                                (int)
+                                        (Files.getLastModifiedTime(file).to(TimeUnit.SECONDS)
+                                                - FIRST_DATE)));
+    }
+
+    /// Lists all names in a host's folder, also hidden ones.
+    List<String> names(String host) throws IOException {
+        try (Stream<Path> files = Files.list(folder.resolve(host))) {
+            return files.map(file -> file.getFileName().toString()).sorted().toList();
+        }
     }
 
     /// Fills in the placeholders as text, and runs the commands.

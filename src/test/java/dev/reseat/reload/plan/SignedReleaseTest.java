@@ -47,7 +47,7 @@ class SignedReleaseTest {
                         withCommand(CheckedPlans.tuned(Example.VAULT_1_20), FOLDER + "/docs"));
         Check needs = only(plan, Code.NEEDS_FILE, "whole folder " + FOLDER);
         assertTrue(needs.text().contains("can’t become active"), needs::text);
-        assertTrue(needs.command().contains("copy_folder " + FOLDER + "/docs "), needs::command);
+        assertTrue(needs.command().contains("copy_file " + FOLDER + "/docs "), needs::command);
         assertSays(plan, Level.NOTE, Code.NO_REHEARSAL, "signed release");
     }
 
@@ -85,7 +85,7 @@ class SignedReleaseTest {
         assertFalse(
                 only(CheckedPlans.local(now), Code.NEEDS_FILE, "whole folder")
                         .command()
-                        .contains("scp"));
+                        .contains("copy_file FILE '"));
     }
 
     @Test

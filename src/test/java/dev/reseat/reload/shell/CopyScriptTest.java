@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 class CopyScriptTest {
     private static final List<String> NODES = List.of("bao-1", "bao-2");
     private static final String FILL_IN = "replace each FILE";
-    private static final String OWNER = "with the owner and mode that it has here";
     private static final String FOLDER =
             CopyScript.ofFolder(
                     new ReleaseFolder("docs_2.0.0_linux_amd64", "docs"), Plans.NEW, NODES);
@@ -36,9 +35,10 @@ class CopyScriptTest {
     }
 
     @Test
-    void onlyAFolderWarnsOfItsOwnerAndMode() {
-        assertEquals(1, notes(FOLDER, OWNER));
-        assertEquals(0, notes(file("docs"), OWNER));
+    void aStoredCallForAFolderStillMerges() {
+        String stored = FOLDER.replace("\ncopy_file docs", "\ncopy_folder docs");
+
+        assertEquals(FOLDER, CopyScript.joined(List.of(stored)));
     }
 
     @Test
@@ -49,7 +49,6 @@ class CopyScriptTest {
         String merged = CopyScript.joined(List.of(file("docs"), unknown, FOLDER, other));
 
         assertEquals(1, notes(merged, FILL_IN));
-        assertEquals(1, notes(merged, OWNER));
         assertEquals(merged, CopyScript.joined(List.of(merged, FOLDER)));
     }
 }
