@@ -132,6 +132,10 @@ public record Check(
         NO_REHEARSAL,
         /// Server and catalog allow a rehearsal, but no build runs that its temporary mount could begin with.
         REHEARSAL_CANNOT_BEGIN,
+        /// A build is tried before the plan changes anything.
+        TRIED_FIRST,
+        /// Such a trial can't be made, has no result, or has left something. The plan goes ahead.
+        TRIAL_OPEN,
 
         // The history
         /// A version that the plan starts has failed before. The user needn't accept that.

@@ -147,17 +147,20 @@ public final class RehearsalLimits {
                 traits.othersRunPlugins()
                         ? Stream.of(change.to(), change.from())
                         : Stream.of(change.to());
-        return copied.flatMap(build ->
-                        catalog.row(change.type(), change.plugin(), build.version()).stream())
+        return copied.flatMap(build -> uncopied(change, build, catalog).stream()).findFirst();
+    }
+
+    /// Returns why the catalog entry of one build can't be copied, as a clause.
+    public static Optional<String> uncopied(
+            PluginChange change, PluginBuild build, Catalog catalog) {
+        return catalog.row(change.type(), change.plugin(), build.version())
                 .filter(row -> !row.builtin())
                 .flatMap(row ->
                         why(
                                 row.build(),
                                 catalog.source(row).orElse(EntrySource.API),
                                 catalog.launch(row).map(LaunchSettings::image).orElse(""),
-                                ReleaseFolder.of(row, catalog))
-                                .stream())
-                .findFirst();
+                                ReleaseFolder.of(row, catalog)));
     }
 
     public static Optional<String> why(PluginBuild build, PluginProgram program) {

@@ -102,8 +102,16 @@ public record Capabilities(Map<String, Set<String>> byPath, boolean onlyGlobal) 
         return entry(type, REHEARSAL);
     }
 
-    private static String mount(PluginType type) {
+    /// The beginning of the path on which a temporary mount is made.
+    public static String mount(PluginType type) {
         return (type == PluginType.AUTH ? "sys/auth/" : "sys/mounts/") + REHEARSAL;
+    }
+
+    /// Returns true if the token may send the request for a temporary mount, and remove one that a failover has made.
+    public boolean mayAskStandby(PluginType type) {
+        return may("update", mount(type))
+                && may("delete", mount(type))
+                && (type != PluginType.AUTH || may("sudo", mount(type)));
     }
 
     /// Returns true if the token may register and mount a plugin of this type for a rehearsal, and remove both.
