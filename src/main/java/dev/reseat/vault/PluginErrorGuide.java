@@ -162,6 +162,11 @@ public final class PluginErrorGuide {
             "error reading from server|(dial|read|write) unix [^:\\n]{0,256}plugin|(connection|plugin) is shut ?down"
                     + "|(transport|client connection) is closing";
 
+    /// Matches the words with which an engine gives up on opening a connection.
+    private static final String SILENT_DATABASE =
+            "timeout exceeded during Initialize|unable to initialize: rpc error: code = (Canceled|DeadlineExceeded)"
+                    + "|error verifying connection.{0,512}(context canceled|deadline exceeded|\\btimeout\\b(?!=)|timed out)";
+
     /// The most telling texts come first, because the first match counts. Each has its source above it.
     private static final List<Known> ALL =
             List.of(
@@ -432,6 +437,12 @@ public final class PluginErrorGuide {
                                     "The plugin’s process ended while it started.",
                                     "Read the server’s log on {node} for the reason.")
                             .only(Request.REGISTRATION, Request.REHEARSAL, Request.CONNECTION_MOVE),
+                    // seen on Vault 1.21.4 and 2.0.1, and OpenBao 2.7.2
+                    new Known(
+                                    SILENT_DATABASE,
+                                    "The database didn’t answer in time.",
+                                    "Check that it is up and not overloaded, and that no firewall drops what {node} sends to it.")
+                            .is(Fault.PLUGINS_OWN),
                     // crypto/x509; the plugin's own words about a server that it needs
                     new Known(
                                     "x509: |certificate signed by unknown authority",
@@ -542,6 +553,13 @@ public final class PluginErrorGuide {
     /// Returns true if the server has refused a write of the plugin.
     public static boolean storageReadOnly(String words) {
         return is(Fault.CANNOT_SAVE, words) || words.contains("cannot write to readonly storage");
+    }
+
+    /// Returns true if a connection has waited in vain for its database.
+    public static boolean silentDatabase(String words) {
+        return known(words, Request.RELOAD)
+                .filter(k -> k.text().pattern().equals(SILENT_DATABASE))
+                .isPresent();
     }
 
     /// Returns true if the words only say that the node is no longer active.

@@ -53,6 +53,9 @@ class PluginErrorGuideTest {
                     could not set plugin, plugin directory is not configured | no directory
                     error verifying checksum: read /opt/plugins/acme: is a directory | is a folder
                     timeout while waiting for plugin to start | without speaking
+                    timeout exceeded during Initialize: context deadline exceeded | database didn’t answer in time
+                    error verifying connection: ping failed: failed to receive message (timeout: context canceled) | database didn’t answer in time
+                    unable to initialize: rpc error: code = Canceled desc = context canceled | database didn’t answer in time
                     fork/exec /opt/plugins/corp: operation not permitted | has a capability
                     fork/exec /opt/plugins/corp: resource temporarily unavailable | no more processes
                     mkdir /tmp/plugin-dir123: read-only file system | temporary files
