@@ -87,7 +87,7 @@ final class StoredJson {
                       "mounts": {"accessor": "", "pinned": "", "overridesPin": false, "testRead": null},
                       "nodes": {"needsRestart": false, "sharing": 0, "standsFor": ""},
                       "steps": {"pin": false},
-                      "connections": {"failed": false, "rival": null},
+                      "connections": {"failed": false, "rival": null, "engineAccessor": ""},
                       "checks": {"fails": false, "rehearsal": null, "command": "", "code": "OTHER", "nodes": []}
                     }
                     """);
@@ -256,6 +256,7 @@ final class StoredJson {
                 if (earlier instanceof ObjectNode connection) {
                     change.of(connection, "failed", move.booleanNode(false));
                     change.of(connection, "rival", move.nullNode());
+                    change.of(connection, "engineAccessor", move.stringNode(""));
                 }
             }
             change.of(move, "leftOut", MAPPER.createArrayNode());

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 /// The result of a database connection at one node.
 ///
 /// @param version the version that it was about; empty for unversioned or builtin, and if it wasn't read
-/// @param words the server's error text, or why it is unknown; may be empty
+/// @param words the server's error text, or why it is unknown or wasn't tried; may be empty
 public record ConnectionResult(
         Config connection, String plugin, String version, State state, String words) {
     /// Tells errors of a plugin's start from those of its database (Vault 2.0.1, OpenBao 2.7.2).
@@ -33,7 +33,7 @@ public record ConnectionResult(
         CONNECTS("connects"),
         /// Its plugin starts. Its database wasn't tried.
         STARTS("its plugin starts"),
-        /// Its plugin is a part of the server, so it has nothing to start.
+        /// Its plugin is a part of the server, so it has nothing to start. Its database wasn't tried.
         BUILTIN("builtin, opens when it is next used"),
         /// It runs a new version, and the server doesn't test whether that connects.
         UNTESTED("not tested"),

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param starts the build with which it opens again; null if that is unknown or not in the catalog
 /// @param failed true if it has failed or got no answer with that build, and hasn't connected since
 /// @param rival as in [PlannedMount]
+/// @param engineAccessor the accessor of its engine; empty if that is unknown
 public record PlannedConnection(
         Config config,
         String plugin,
@@ -27,7 +28,11 @@ public record PlannedConnection(
         boolean verifies,
         @Nullable PluginBuild starts,
         boolean failed,
-        @Nullable PluginBuild rival) {
+        @Nullable PluginBuild rival,
+        String engineAccessor) {
+    /// Limits the resets after the reloads of one run. Each leaves an idle session, and PostgreSQL allows 100 by default.
+    public static final int RESETS = 32;
+
     public boolean read() {
         return !plugin.isEmpty();
     }

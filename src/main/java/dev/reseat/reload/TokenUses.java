@@ -29,6 +29,11 @@ public record TokenUses(ReloadPlan plan) {
             }
             spent += of(step, USUAL_LOOK);
         }
+        if (!movesConnections()) {
+            // After its engine's reload, a connection is read, and may be reset.
+            int connections = plan.connections().size();
+            spent += connections + Math.min(connections, PlannedConnection.RESETS);
+        }
         return Math.max(needed, spent);
     }
 

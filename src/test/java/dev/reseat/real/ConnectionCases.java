@@ -186,7 +186,7 @@ abstract class ConnectionCases {
     }
 
     @Test
-    void healthyConnectionsEndGreenAndOnlyOneOfAVersionIsOpened() {
+    void healthyConnectionsEndGreenAndEachIsOpenedOnce() {
         connect("one", OLD, true);
         connect("two", OLD, true);
         configure("plain", "postgresql-database-plugin", "", "postgres", true);
@@ -199,10 +199,10 @@ abstract class ConnectionCases {
         ReloadRun run = again(run(plan, Word.ACCEPTED));
 
         assertFalse(AttentionNeeded.after(run), new Findings(run)::said);
-        assertEquals(State.BUILTIN, states(run).get("plain"));
+        assertEquals(State.CONNECTS, states(run).get("plain"));
         assertTrue(run.checkedAgain().orElseThrow().allWell());
         assertEquals(
-                1,
+                3,
                 Stream.of("one", "two", "plain")
                         .mapToInt(n ->
                                 server.node()
@@ -215,13 +215,23 @@ abstract class ConnectionCases {
 
     @Test
     void aRefusedLoginIsFoundAlthoughTheVersionStays() {
+        connect("first", OLD, true);
         configure("one", PLUGIN, OLD, "template1", true);
+        configure("plain", "postgresql-database-plugin", "", "template1", true);
         ReloadPlan plan = reload();
         postgres.switchOff("template1");
 
         ReloadRun run = run(plan, Word.PARTIAL);
 
-        assertEquals(Map.of("one", State.CANNOT_CONNECT), states(run));
+        assertEquals(
+                Map.of(
+                        "first",
+                        State.CONNECTS,
+                        "one",
+                        State.CANNOT_CONNECT,
+                        "plain",
+                        State.CANNOT_CONNECT),
+                states(run));
         assertFalse(works("one"));
     }
 

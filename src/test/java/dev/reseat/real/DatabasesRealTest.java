@@ -96,10 +96,10 @@ class DatabasesRealTest {
     }
 
     @Test
-    void theEngineCanBeReloaded() {
+    void aReloadFindsThatTheDatabasesDoNotExist() {
         try (Operator operator = at(server.rootToken())) {
             new Findings(operator.run(operator.plan(Operator.mounts("ledger/"), ReloadScope.LOCAL)))
-                    .is(Verdict.Word.ACCEPTED);
+                    .is(Verdict.Word.PARTIAL);
         }
     }
 

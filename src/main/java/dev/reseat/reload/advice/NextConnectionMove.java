@@ -62,13 +62,15 @@ public record NextConnectionMove(Kind kind, Connections target, Optional<Config>
             Set<Config> checked =
                     ConnectionResults.of(run).all().stream()
                             .map(ConnectionResults.AtNode::result)
-                            .filter(r -> r.state() != ConnectionResult.State.BUILTIN)
                             .map(ConnectionResult::connection)
                             .collect(Collectors.toSet());
             catalog.ifPresent(c ->
                     goBack(
                             plan.connections().stream()
-                                    .filter(p -> p.changes() && checked.contains(p.config()))
+                                    .filter(p ->
+                                            p.changes()
+                                                    && !p.builtin()
+                                                    && checked.contains(p.config()))
                                     .toList(),
                             c,
                             moves));

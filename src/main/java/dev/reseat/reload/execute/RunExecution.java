@@ -48,6 +48,7 @@ public final class RunExecution {
     private final Executor threads;
     private final DamageSurvey survey;
     private final LogWatcher logs;
+    private final ConnectionResets resets;
     private final SecretValues secrets;
     private final Map<Integer, HangBudget> hangBudgets = new ConcurrentHashMap<>();
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -71,6 +72,7 @@ public final class RunExecution {
         this.clock = clock;
         this.threads = threads;
         this.logs = new LogWatcher(cluster, recorder);
+        this.resets = new ConnectionResets(cluster, recorder, clock);
         this.survey = new DamageSurvey(cluster, recorder, clock, threads);
     }
 
@@ -257,7 +259,8 @@ public final class RunExecution {
             new ActiveNodeTracker(cluster, recorder, clock).follow(threads, () -> watching);
         }
         if (watching) {
-            new ConnectionWatcher(cluster, recorder, () -> watching).after(step, () -> stopAsked);
+            new ConnectionWatcher(cluster, recorder, () -> watching)
+                    .after(step, resets, () -> stopAsked);
             survey.after(step);
         } else {
             giveUpRest(step);

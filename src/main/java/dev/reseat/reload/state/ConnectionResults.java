@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The newest results of the database connections that a run has closed. Pure.
 ///
@@ -35,9 +36,13 @@ public record ConnectionResults(
         List<AtNode> all,
         List<AtNode> atEachNode,
         List<String> untold,
-        Set<MountPath> unreadEngines) {
+        Set<MountPath> unreadEngines,
+        RulesVersion rules) {
     public static final ConnectionResults NONE =
-            new ConnectionResults(List.of(), List.of(), List.of(), Set.of());
+            new ConnectionResults(List.of(), List.of(), List.of(), Set.of(), RulesVersion.CURRENT);
+
+    /// Limits the reasons that a verdict gives for untried connections. A missing right is one for each engine.
+    private static final int REASONS = 3;
 
     /// A result with the name of its node.
     public record AtNode(ConnectionResult result, String node) {}
@@ -60,6 +65,11 @@ public record ConnectionResults(
         Set<MountPath> unread = new TreeSet<>();
         Set<MountPath> unchecked = engines(run);
         long takenOver = run.takenOver().map(ReloadEvent::number).orElse(0L);
+        Set<Config> builtin =
+                run.plan().connections().stream()
+                        .filter(c -> c.builtin() && !run.plan().changesSettings())
+                        .map(PlannedConnection::config)
+                        .collect(Collectors.toSet());
         for (ConnectionsChecked check : newest(run, until)) {
             unchecked.remove(check.engine());
             if (!check.untold().isEmpty()) {
@@ -71,11 +81,14 @@ public record ConnectionResults(
                         check.number() < takenOver
                                 && !result.down()
                                 && result.state() != State.BUILTIN;
+                // Every node can start a builtin.
+                State since =
+                        builtin.contains(result.connection()) && !result.open()
+                                ? State.BUILTIN
+                                : State.UNKNOWN;
                 AtNode at =
                         new AtNode(
-                                stale
-                                        ? result.as(State.UNKNOWN, "another node is active now")
-                                        : result,
+                                stale ? result.as(since, "another node is active now") : result,
                                 check.node());
                 atEachNode.add(at);
                 worst.merge(
@@ -96,7 +109,8 @@ public record ConnectionResults(
                 worst.values().stream().sorted(worstFirst).toList(),
                 List.copyOf(atEachNode),
                 List.copyOf(untold),
-                Set.copyOf(unread));
+                Set.copyOf(unread),
+                run.rules());
     }
 
     /// Finds the connections that a run may have given a version without hearing whether they connect.
@@ -121,9 +135,20 @@ public record ConnectionResults(
                         .filter(r -> r.state() != State.UNKNOWN)
                         .map(ConnectionResult::connection)
                         .collect(Collectors.toSet());
+        // If each reload has its answer, the missing one is that of a reset.
+        boolean resetLost =
+                run.inspected().isPresent()
+                        && run.takenOver().isEmpty()
+                        && run.steps().stream().noneMatch(StepState::unanswered);
+        Set<Config> silent =
+                of(run).in(State.UNKNOWN).stream()
+                        .filter(r -> resetLost && !r.plugin().isEmpty())
+                        .map(ConnectionResult::connection)
+                        .collect(Collectors.toSet());
         planned.stream()
                 .filter(c -> engines.contains(c.config().engine()) && !known.contains(c.config()))
-                .filter(c -> !c.builtin() && (c.changes() || c.failed()))
+                .filter(c ->
+                        silent.contains(c.config()) || c.failed() || (!c.builtin() && c.changes()))
                 .forEach(found::add);
         return found;
     }
@@ -246,8 +271,38 @@ public record ConnectionResults(
         return String.join(" ", sentences);
     }
 
+    /// Counts the connections that show no trouble but got no reset, as sentences with the reasons.
+    private String untriedSentences() {
+        Map<String, Integer> byReason = new LinkedHashMap<>();
+        Stream.concat(in(State.STARTS).stream(), in(State.BUILTIN).stream())
+                .filter(r -> !r.words().isEmpty())
+                .forEach(r -> byReason.merge(r.words(), 1, Integer::sum));
+        List<String> sentences = new ArrayList<>();
+        int others = 0;
+        for (Map.Entry<String, Integer> reason : byReason.entrySet()) {
+            if (sentences.size() < REASONS) {
+                sentences.add(
+                        untried(reason.getValue(), "connection")
+                                + ", because "
+                                + reason.getKey()
+                                + ".");
+            } else {
+                others += reason.getValue();
+            }
+        }
+        if (others > 0) {
+            sentences.add(untried(others, "more connection") + ".");
+        }
+        return String.join(" ", sentences);
+    }
+
+    private static String untried(int count, String noun) {
+        return Plurals.of(count, noun) + (count == 1 ? " wasn’t tried" : " weren’t tried");
+    }
+
+    /// Leaves out those that [#untriedSentences] counts.
     private void count(State state, String one, String many, List<String> sentences) {
-        int count = in(state).size();
+        int count = (int) in(state).stream().filter(r -> r.words().isEmpty()).count();
         if (count > 0) {
             sentences.add(Plurals.of(count, "connection") + " " + (count == 1 ? one : many));
         }
@@ -283,8 +338,21 @@ public record ConnectionResults(
                                     + names(down.stream().map(AtNode::result).toList())
                                     + "."));
         }
+        if (!down.isEmpty() && rules.doubtsCauseOfDownConnection()) {
+            remarks.add(
+                    new Remark(
+                            Remark.Topic.CONNECTIONS,
+                            "%s couldn’t open after the reload, and may have been down before."
+                                    .formatted(
+                                            down.size() == 1
+                                                    ? down.getFirst().result().connection()
+                                                    : "They")));
+        }
         remarks.add(new Remark(Remark.Topic.CONNECTIONS, openSentences()));
         remarks.add(new Remark(Remark.Topic.CONNECTIONS, fineSentences()));
+        if (!untriedSentences().isEmpty()) {
+            remarks.add(new Remark(Remark.Topic.UNCHECKED, untriedSentences()));
+        }
         if (worse) {
             return new Verdict(
                     Verdict.Word.PARTIAL,

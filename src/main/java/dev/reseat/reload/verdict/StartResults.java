@@ -203,7 +203,7 @@ public final class StartResults {
 
     private void add(@Nullable PlannedConnection c, @Nullable Outcome outcome) {
         PluginBuild build = c == null ? null : c.starts();
-        if (c == null || build == null || outcome == null) {
+        if (c == null || build == null || build.builtin() || outcome == null) {
             return;
         }
         PlannedNode active = PlannedNode.activeOf(plan.nodes());

@@ -51,9 +51,11 @@ public final class StopConditions {
     }
 
     private static Optional<String> connectionDown(ReloadRun run) {
+        DatabaseFaults faults = new DatabaseFaults(run);
         return run.connectionChecks().stream()
-                .flatMap(check -> check.results().stream())
-                .filter(ConnectionResult::down)
+                .flatMap(check ->
+                        check.results().stream()
+                                .filter(r -> r.down() && !faults.explain(r, check.node())))
                 .findFirst()
                 .map(r -> r.connection() + " is down.");
     }
@@ -66,11 +68,13 @@ public final class StopConditions {
 
     /// The user has accepted the connections that the server doesn't test, and unread ones if the plan warned of them.
     private static Optional<String> uncheckedConnection(ReloadRun run) {
+        DatabaseFaults faults = new DatabaseFaults(run);
         for (ReloadEvent.ConnectionsChecked check : run.connectionChecks()) {
             boolean accepted = run.plan().says(Check.Code.CONNECTIONS_UNREAD);
             for (ConnectionResult r : check.results()) {
                 if (r.state() == ConnectionResult.State.UNKNOWN
-                        && !(accepted && r.plugin().isEmpty())) {
+                        && !(accepted && r.plugin().isEmpty())
+                        && !faults.explain(r, check.node())) {
                     return Optional.of(r.connection() + " couldn’t be checked.");
                 }
             }
