@@ -27,6 +27,7 @@ import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.state.EventText;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Answer;
@@ -125,6 +126,18 @@ class FailedConnectionTest {
         return rig.session().read().failedConnections().stream()
                 .map(f -> f.connection() + ": " + f.words())
                 .toList();
+    }
+
+    @Test
+    void theCheckOfAMoveThatWasCutOffDoesNotSayThatItsConnectionsAnswer() {
+        FakeRuns cut = FakeRuns.willing();
+        cut.start(failed.plan(), _ -> {});
+        cut.sent(0).done(0).stopped(ReloadEvent.Cause.CRASH, "Reseat closed.").closed();
+        ReloadRun run = cut.checkedAgain().run();
+
+        assertEquals(
+                "only the settings of connections were asked for",
+                EventText.checkedAgain(run.checkedAgain().orElseThrow(), run));
     }
 
     @Test
@@ -445,6 +458,12 @@ class FailedConnectionTest {
     })
     void aCureAsksOnceForTheOtherNodesIfItsCauseCanLieThere(State state, String error, int times)
             throws JournalException {
+        if (state == State.CANNOT_START) {
+            pinned(
+                    NEW,
+                    running("billing", OLD),
+                    new DatabaseConnection(ENGINE, "payroll", "pg", "", null));
+        }
         ReloadRun run =
                 rig.record(
                         rig.plan(ENGINE.value()),

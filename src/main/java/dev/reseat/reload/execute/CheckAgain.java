@@ -52,7 +52,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Reads and probes once more what a run touched, at each node. The verdict doesn't change. Sends nothing that changes the
+/// Reads and probes the mounts of a run once more, at each node. The verdict doesn't change. Sends nothing that changes the
 /// server.
 public final class CheckAgain {
     private final Cluster cluster;
@@ -345,7 +345,8 @@ public final class CheckAgain {
         return counts.unknown() + counts.down() > 0;
     }
 
-    /// Checks what was reloaded at a node, and what was only set: the node may have started that by itself since.
+    /// Checks what was reloaded at a node, and what was only set: the node may have started that by itself since. The plan's other
+    /// mounts get only a probe, which leaves their cells as they are.
     private void node(
             int column, PlannedNode node, NodeRestarts restarts, LagCheck lag, Executor threads) {
         if (!lag.caughtUp(column, node.asked())) {
@@ -355,16 +356,23 @@ public final class CheckAgain {
         BitSet set = run.mountsSet(StepState::touched);
         set.or(run.mountsTouchedAt(column));
         Map<MountLocation, Integer> mounts = new LinkedHashMap<>();
-        set.stream().forEach(m -> mounts.put(run.plan().locate(run.plan().mounts().get(m)), m));
+        asked(run).forEach(m -> mounts.put(run.plan().locate(run.plan().mounts().get(m)), m));
         new ProbeRound(cluster, clock, threads)
                 .each(
                         List.copyOf(mounts.keySet()),
                         node.name(),
                         untold,
-                        (_, mount) -> {
+                        (at, mount) -> {
                             int row = Objects.requireNonNull(mounts.get(mount));
-                            return cell(run, new CellRef(row, column), node, restarts);
+                            return set.get(row)
+                                    ? cell(run, new CellRef(row, column), node, restarts)
+                                    : probeOtherMount(at, mount, node.name(), node.asked());
                         });
+    }
+
+    /// Returns all mounts of the plan, because the result speaks for all. A run that has reached none has none to check.
+    private static List<Integer> asked(ReloadRun run) {
+        return finds(run) ? run.plan().allMounts() : List.of();
     }
 
     /// The nodes without cells that have started the mounts too: the reload spread there, or they have returned or become active.
@@ -408,18 +416,15 @@ public final class CheckAgain {
                 || !run.plan().reporting().applies()) {
             untold.add(node.listedName() + ": " + node.unseen());
         }
-        BitSet reloaded =
-                run.plan().probedStandbys().contains(column)
-                        ? run.mountsTouchedAt(column)
-                        : new BitSet();
+        List<Integer> planned =
+                run.plan().probedStandbys().contains(column) ? asked(run) : List.of();
         List<MountLocation> mounts =
                 Stream.concat(
                                 down.keySet().stream()
                                         .filter(k -> k.node().equals(node.name()))
                                         .map(DownMount.Key::mount),
-                                reloaded.stream()
-                                        .mapToObj(
-                                                m -> run.plan().locate(run.plan().mounts().get(m))))
+                                planned.stream()
+                                        .map(m -> run.plan().locate(run.plan().mounts().get(m))))
                         .distinct()
                         .toList();
         new ProbeRound(cluster, clock, threads)

@@ -202,13 +202,10 @@ public final class EventText {
         if (!e.impaired().isEmpty()) {
             return Plurals.some(e.impaired());
         }
-        // Only the check of a run that was cut off is stored, and its report keeps its words.
-        boolean stored =
-                run.stopped().filter(s -> s.cause() == ReloadEvent.Cause.CRASH).isPresent();
-        if (!stored && e.looked() == 0 && e.untold().isEmpty()) {
+        if (e.looked() == 0 && e.untold().isEmpty()) {
             return "there was nothing to check";
         }
-        if (!stored && run.plan().changesSettings()) {
+        if (run.plan().changesSettings()) {
             return "only the settings of connections were asked for";
         }
         if (e.allWell()) {

@@ -5,6 +5,7 @@ import static dev.reseat.ui.runstate.CellStatus.RELOADING;
 
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.execute.CheckAgain;
 import dev.reseat.reload.state.ConnectionResults.AtNode;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
@@ -107,7 +108,7 @@ public record NodeFact(int number, String name, String word, Tone tone, StatusCo
                 facts.add(of(n, name, onlyDown(run, down), down));
             } else if (othersRespond
                     && run.plan().traits().othersRunPlugins()
-                    && !run.mountsTouchedAt(n).isEmpty()) {
+                    && CheckAgain.finds(run)) {
                 StatusCounts all =
                         new StatusCounts().add(CellStatus.UNVERIFIED, run.plan().mounts().size());
                 facts.add(new NodeFact(n, name, CellStatus.UNVERIFIED.word(), Tone.NEUTRAL, all));

@@ -3,6 +3,7 @@ package dev.reseat.reload.execute;
 import static dev.reseat.fakes.RecordedCalls.DOWN;
 import static dev.reseat.fakes.RecordedCalls.SERVES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.EndedRuns;
@@ -23,6 +24,7 @@ import dev.reseat.vault.snapshot.NodeRole;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
@@ -70,6 +72,50 @@ class CheckAgainTest {
         cluster.external(Example.external(Example.running("bao-1", "", "near/", Plans.NEW)))
                 .probes((node, _, _) -> node.equals("bao-1") ? DOWN : SERVES);
         assertEquals("down: docs-0/ on bao-1, near/ on bao-1", words(stage.again(run, cluster)));
+    }
+
+    private ReloadRun stoppedAfterTheFirstRequest(ScriptedCluster cluster, ReloadPlan plan)
+            throws Exception {
+        CountDownLatch door = cluster.holdReload();
+        RunExecution running = stage.start(cluster, plan);
+        cluster.awaitReload();
+        running.stopAfterThisStep();
+        door.countDown();
+        running.awaitEnd();
+        return running.progress().run();
+    }
+
+    @Test
+    void theMountsThatGotNoRequestAreAskedToo() throws Exception {
+        ReloadPlan two = SimulatedRun.local(2);
+        ScriptedCluster cluster = stage.cluster(two);
+        ReloadRun run = stoppedAfterTheFirstRequest(cluster, two);
+        assertFalse(run.touched(1));
+        assertEquals("everything answers", words(stage.again(run, cluster)));
+
+        cluster.probes((node, mount, _) ->
+                node.equals("bao-0") && mount.equals("docs-1/") ? DOWN : SERVES);
+        ReloadRun later = stage.again(run, cluster);
+
+        assertEquals("down: docs-1/ on bao-0", words(later));
+        assertEquals(
+                "docs-1/ is down on bao-0",
+                VerdictBadge.now(later, Damage.of(later), Optional.empty()));
+        assertEquals(run.cells().at(1, 0), later.cells().at(1, 0), "it still got no reload");
+    }
+
+    @Test
+    void aSilentMountThatGotNoRequestIsNotSaidToAnswer() throws Exception {
+        ReloadPlan two = SimulatedRun.local(2);
+        ScriptedCluster cluster = stage.cluster(two);
+        ReloadRun run = stoppedAfterTheFirstRequest(cluster, two);
+
+        cluster.probes((_, mount, _) ->
+                mount.equals("docs-1/") ? new Probe.CannotTell("no answer") : SERVES);
+
+        assertEquals(
+                "nothing is known to be down. Couldn’t check docs-1/ on bao-0: no answer",
+                words(stage.again(run, cluster)));
     }
 
     @Test

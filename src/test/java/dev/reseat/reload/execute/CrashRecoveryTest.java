@@ -105,7 +105,7 @@ class CrashRecoveryTest {
     }
 
     @Test
-    void readingAgainTouchesOnlyWhatWasTouchedSendsNothingAndKeepsTheVerdict() throws Exception {
+    void readingAgainDecidesOnlyWhatWasTouchedSendsNothingAndKeepsTheVerdict() throws Exception {
         cluster.reads((node, _, _) ->
                 switch (node) {
                     case "bao-0" -> own(NEW);
@@ -117,11 +117,8 @@ class CrashRecoveryTest {
         recovery.close();
 
         assertEquals(List.of(), cluster.sends());
-        assertTrue(
-                cluster.calls().stream()
-                        .filter(c -> c.startsWith("probe"))
-                        .allMatch(c -> c.endsWith(" docs-0/")),
-                cluster.calls().toString());
+        assertTrue(cluster.calls().contains("probe bao-1 docs-8/"), cluster.calls()::toString);
+        assertEquals(run.atVerdict().cells().at(8, 1), run.cells().at(8, 1));
         assertInstanceOf(CellState.Verified.class, run.cells().at(0, 0).state());
         assertInstanceOf(CellState.Unknown.class, run.cells().at(0, 1).state());
         assertInstanceOf(CellState.Unknown.class, run.cells().at(0, 2).state());
