@@ -147,6 +147,9 @@ class ConnectionCuresTest {
     @Test
     void theStepBeforeAnEnginesRetryInPodsNamesTheImage() throws JournalException {
         inPods();
+        rig.databases(
+                rig.session().read().snapshot().catalog().known().orElseThrow(),
+                new DatabaseConnection(ENGINE, "main", "pg", OLD.version(), null));
         ConnectionResult down =
                 new ConnectionResult(
                         MAIN,

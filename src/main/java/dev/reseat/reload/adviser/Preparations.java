@@ -93,7 +93,11 @@ record Preparations(Situation s, StepPlanner planner) {
             case GO_BACK ->
                     checkFiles(plan, c -> c.code() == Check.Code.WAY_BACK_UNCHECKED && c.risk());
             case STEP_DOWN -> checkFiles(plan, c -> c.code() == Check.Code.SUCCESSOR_NEEDS_FILES);
-            case HEAL, RETRY -> isOfSeries(step) ? beforeRepair(step, plan) : byState(step);
+            case HEAL, RETRY ->
+                    new CuredFiles(s)
+                            .before(step)
+                            .orElseGet(() ->
+                                    isOfSeries(step) ? beforeRepair(step, plan) : byState(step));
         };
     }
 
