@@ -166,7 +166,8 @@ public final class LiveConnection {
             // `Cluster` promises not to throw; if it does, the window must not wait forever
             LOG.log(Level.ERROR, "reading the cluster failed", e);
         } finally {
-            RefreshResult done = RefreshResult.of(depth, begun, clock.instant(), last[0]);
+            RefreshResult done =
+                    RefreshResult.of(depth, begun, clock.instant(), last[0], of.cluster().entry());
             threads.fx().execute(() -> ended(of, done, last[0]));
         }
     }

@@ -66,11 +66,17 @@ public record RefreshSchedule(
 
     public Duration nodesEvery(WindowVisibility visibility) {
         // A read that only waited for an answer put no load on the server.
-        return every(NODES, line > 0 ? Optional.empty() : nodes, REST_NODES, line, visibility);
+        Optional<RefreshResult> last = line > 0 ? Optional.empty() : nodes;
+        return every(NODES, last, REST_NODES, doublings(nodes, line), visibility);
     }
 
     public Duration allEvery(WindowVisibility visibility) {
-        return every(ALL, all, REST_ALL, lists, visibility);
+        return every(ALL, all, REST_ALL, doublings(all, lists), visibility);
+    }
+
+    /// An outage doesn't slow the reads down, because the user waits for its end.
+    private static int doublings(Optional<RefreshResult> last, int failures) {
+        return last.filter(RefreshResult::outage).isPresent() ? 0 : failures;
     }
 
     private static Duration every(

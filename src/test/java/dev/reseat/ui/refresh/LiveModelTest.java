@@ -39,7 +39,14 @@ class LiveModelTest {
     private void ended(RefreshScope depth, ClusterSnapshot seen) {
         model.began();
         Instant now = clock.instant();
-        model.ended(RefreshResult.of(depth, now.minusMillis(38), now, seen), seen);
+        model.ended(
+                RefreshResult.of(
+                        depth,
+                        now.minusMillis(38),
+                        now,
+                        seen,
+                        SampleCluster.GONE.tried().address()),
+                seen);
     }
 
     private void pass(long seconds) {

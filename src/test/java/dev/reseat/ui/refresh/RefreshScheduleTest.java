@@ -3,9 +3,16 @@ package dev.reseat.ui.refresh;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.Example;
 import dev.reseat.fakes.SampleCluster;
+import dev.reseat.vault.answer.FailedRequest;
+import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.SealStatus;
+import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +24,8 @@ class RefreshScheduleTest {
     }
 
     private static RefreshResult good(RefreshScope depth, long endedAt, Duration took) {
-        return new RefreshResult(depth, at(endedAt), took, Optional.empty(), Optional.empty());
+        return new RefreshResult(
+                depth, at(endedAt), took, Optional.empty(), Optional.empty(), false);
     }
 
     private static RefreshResult cut(RefreshScope depth, long endedAt) {
@@ -26,7 +34,8 @@ class RefreshScheduleTest {
                 at(endedAt),
                 Duration.ofMillis(5),
                 Optional.of(SampleCluster.GONE),
-                Optional.of(SampleCluster.GONE));
+                Optional.of(SampleCluster.GONE),
+                false);
     }
 
     private static RefreshResult listsFailed(long endedAt) {
@@ -35,7 +44,8 @@ class RefreshScheduleTest {
                 at(endedAt),
                 Duration.ofSeconds(1),
                 Optional.empty(),
-                Optional.of(SampleCluster.GONE));
+                Optional.of(SampleCluster.GONE),
+                false);
     }
 
     private static RefreshSchedule afterQuickReading() {
@@ -109,6 +119,68 @@ class RefreshScheduleTest {
         assertEquals(at(370), tempo.next(at(71), WindowVisibility.FOCUSED));
     }
 
+    /// Returns the schedule after many reads through `bao-1` that have ended so.
+    private static RefreshSchedule afterMany(ClusterSnapshot read) {
+        RefreshResult result =
+                RefreshResult.of(
+                        RefreshScope.EVERYTHING, at(0), at(1), read, Example.address("bao-1"));
+        RefreshSchedule tempo = afterQuickReading();
+        for (int i = 0; i < 10; i++) {
+            tempo = tempo.after(result);
+        }
+        return tempo;
+    }
+
+    private static ClusterSnapshot failing(VaultFailure why) {
+        return Example.snapshot(Example.VAULT_1_20, List.of(), List.of())
+                .withToken(new Part.Unreadable<>(why));
+    }
+
+    private static FailedRequest to(String node) {
+        return new FailedRequest("GET", Example.address(node), "/v1/auth/token/lookup-self");
+    }
+
+    @Test
+    void theEndOfAnOutageIsSeenWithinTenSecondsWhileANodeAnswers() {
+        List<VaultFailure> outages =
+                List.of(
+                        new VaultFailure.Standby(to("bao-1"), ""),
+                        new VaultFailure.Sealed(to("bao-1"), SealStatus.SEALED),
+                        new VaultFailure.NotVault(to("bao-1"), 502, "Bad Gateway"),
+                        new VaultFailure.Unreachable(to("former-leader"), "connection refused"));
+
+        for (VaultFailure why : outages) {
+            RefreshSchedule tempo = afterMany(failing(why));
+            assertEquals(Optional.empty(), due(tempo, 10), why::brief);
+            assertEquals(Optional.of(RefreshScope.NODES), due(tempo, 11), why::brief);
+        }
+    }
+
+    @Test
+    void listsThatOnlyLackAnActiveNodeKeepTheirUsualInterval() {
+        ClusterSnapshot read =
+                Example.snapshot(Example.BAO_2_7, List.of(), List.of())
+                        .withSecrets(
+                                new Part.Unreadable<>(new VaultFailure.Standby(to("bao-1"), "")));
+
+        assertEquals(Duration.ofSeconds(30), afterMany(read).allEvery(WindowVisibility.FOCUSED));
+    }
+
+    @Test
+    void aSilentClusterAndARateLimitAreStillAskedEverMoreSeldom() {
+        List<VaultFailure> others =
+                List.of(
+                        new VaultFailure.Unreachable(to("bao-1"), "connection refused"),
+                        new VaultFailure.RateLimited(to("bao-0"), "too many requests", ""));
+
+        for (VaultFailure why : others) {
+            assertEquals(
+                    Duration.ofMinutes(5),
+                    afterMany(failing(why)).nodesEvery(WindowVisibility.FOCUSED),
+                    why::brief);
+        }
+    }
+
     /// A server that is stuck costs minutes of waiting, which are no load on it.
     @Test
     void aLongWaitForNothingDoesNotDelayTheNextTry() {
@@ -118,7 +190,8 @@ class RefreshScheduleTest {
                         at(60),
                         Duration.ofSeconds(60),
                         Optional.of(SampleCluster.GONE),
-                        Optional.of(SampleCluster.GONE));
+                        Optional.of(SampleCluster.GONE),
+                        false);
         RefreshSchedule tempo = afterQuickReading().after(stuck);
         assertEquals(Duration.ofSeconds(20), tempo.nodesEvery(WindowVisibility.FOCUSED));
     }
