@@ -1,9 +1,11 @@
 package dev.reseat.ui.text;
 
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.ServerTime;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeMounts;
 import java.time.Duration;
@@ -11,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Word, color and reason for the state of a node, shared by all screens. Judges the node as of its last read, so a pause in
 /// refreshing doesn't count against it.
@@ -22,50 +25,108 @@ public final class NodeBadge {
 
     private NodeBadge() {}
 
-    /// Returns the badge for the most serious problem: the node's own, then mounts that are down there, differ or are unknown.
+    /// The kinds of trouble at a node, the most serious first.
+    public enum Trouble {
+        /// It is sealed, silent or late, or mounts are down there.
+        UNHEALTHY,
+        /// Mounts respond there, but their reload or test read has failed.
+        FAILED_MOUNTS,
+        FAILED_CONNECTIONS,
+        /// It runs another build than the active node, for example until its own reload.
+        DIFFERS,
+        /// Nothing is known to be wrong.
+        NONE
+    }
+
+    /// A node's badge, with the kind of trouble that it names.
+    public record Shown(Trouble trouble, BadgeText badge) {}
+
     public static BadgeText of(Node node, Assessment assessment) {
+        return shown(node, assessment).badge();
+    }
+
+    /// Finds the most serious problem: the node's own, then what is down there, has failed, differs or is unknown.
+    public static Shown shown(Node node, Assessment assessment) {
         if (assessment.nodesOutdated()) {
-            return new BadgeText(
-                    Messages.text("mounts.state.unknown"),
-                    Tone.NEUTRAL,
-                    Messages.text("node.outdated.why"));
+            return new Shown(
+                    Trouble.NONE,
+                    new BadgeText(
+                            Messages.text("mounts.state.unknown"),
+                            Tone.NEUTRAL,
+                            Messages.text("node.outdated.why")));
         }
         BadgeText own = of(node);
-        NodeMounts mounts = assessment.at(node);
         if (own.tone() == Tone.NEUTRAL && assessment.snapshot().absent(node)) {
-            return new BadgeText(
-                    Messages.text("node.dropped"),
-                    Tone.ATTENTION,
-                    Messages.text("node.dropped.why"));
+            own =
+                    new BadgeText(
+                            Messages.text("node.dropped"),
+                            Tone.ATTENTION,
+                            Messages.text("node.dropped.why"));
         }
+        Shown itself = new Shown(own.bad() ? Trouble.UNHEALTHY : Trouble.NONE, own);
         if (own.tone() != Tone.SUCCESS) {
-            return own;
+            return itself;
         }
-        return about(mounts.down(), "node.down", "node.down.why", Tone.DANGER)
-                .or(() ->
+        NodeMounts mounts = assessment.at(node);
+        List<FailedReload> failed = failuresAt(node, assessment);
+        Namespace here = assessment.snapshot().namespace();
+        List<String> failedMounts = subjects(failed.stream().filter(f -> !f.ofConnection()), here);
+        List<String> connections =
+                subjects(failed.stream().filter(FailedReload::ofConnection), here);
+        return Stream.of(
                         about(
+                                Trouble.UNHEALTHY,
+                                mounts.down(),
+                                "node.down",
+                                "node.down.why",
+                                Tone.DANGER),
+                        about(
+                                Trouble.FAILED_MOUNTS,
+                                failedMounts,
+                                "node.failed",
+                                "node.failed.why",
+                                Tone.DANGER_OUTLINE),
+                        MountBadge.ofConnections(connections)
+                                .map(badge -> new Shown(Trouble.FAILED_CONNECTIONS, badge)),
+                        about(
+                                Trouble.DIFFERS,
                                 mounts.different(),
                                 "node.differs",
                                 "node.differs.why",
-                                Tone.ATTENTION))
-                .or(() ->
+                                Tone.ATTENTION),
                         about(
+                                Trouble.NONE,
                                 mounts.unanswered(),
                                 "node.unknown",
                                 "node.unknown.why",
                                 Tone.NEUTRAL))
-                .orElse(own);
+                .flatMap(Optional::stream)
+                .findFirst()
+                .orElse(itself);
     }
 
-    private static Optional<BadgeText> about(
-            List<String> mounts, String word, String why, Tone tone) {
-        return mounts.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        new BadgeText(
-                                Messages.text(word, mounts.size()),
-                                tone,
-                                Messages.text(why, some(mounts))));
+    /// Lists the certain failures that stand at a node. A standby opens no connection, and on some servers runs no mount.
+    private static List<FailedReload> failuresAt(Node node, Assessment assessment) {
+        boolean standbysRun = assessment.snapshot().traits().othersRunPlugins();
+        return assessment.failures().standing().stream()
+                .filter(f -> f.node().is(node) && (f.ofConnection() || !f.suspected()))
+                .filter(f -> node.active() || (standbysRun && !f.ofConnection()))
+                .toList();
+    }
+
+    private static List<String> subjects(Stream<FailedReload> failures, Namespace here) {
+        return failures.map(f -> f.subject(here)).distinct().toList();
+    }
+
+    private static Optional<Shown> about(
+            Trouble trouble, List<String> mounts, String word, String why, Tone tone) {
+        if (mounts.isEmpty()) {
+            return Optional.empty();
+        }
+        BadgeText badge =
+                new BadgeText(
+                        Messages.text(word, mounts.size()), tone, Messages.text(why, some(mounts)));
+        return Optional.of(new Shown(trouble, badge));
     }
 
     /// Names the first mounts and counts the rest.

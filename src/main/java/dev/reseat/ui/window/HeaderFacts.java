@@ -5,6 +5,7 @@ import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Durations;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeBadge;
+import dev.reseat.ui.text.NodeBadge.Trouble;
 import dev.reseat.ui.text.NodeNames;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.address.ContextName;
@@ -19,6 +20,7 @@ import dev.reseat.vault.traits.ServerTraits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,7 +31,8 @@ import java.util.Optional;
 /// @param place context and namespace in Kubernetes, with their whole names as the tooltip; empty elsewhere
 /// @param limits what is special about the connection, such as being read-only
 /// @param lamps one per node, with its name and state as the tooltip
-/// @param nodes the number of nodes, and of those in trouble
+/// @param nodes the number of nodes, and of those with each kind of trouble
+/// @param nodesShort only the number of nodes in trouble, if any
 /// @param down how many mounts are down; empty if none is
 /// @param replaced how many mounts may have a replaced file; empty if there are none, or if one is down
 /// @param token remaining token lifetime; empty if unknown
@@ -43,6 +46,7 @@ record HeaderFacts(
         BadgeText product,
         List<BadgeText> lamps,
         String nodes,
+        String nodesShort,
         String down,
         String replaced,
         Optional<BadgeText> token) {
@@ -59,8 +63,12 @@ record HeaderFacts(
         ClusterSnapshot snapshot = assessment.snapshot();
         List<Node> nodes = NodeNames.inOrder(assessment);
         List<BadgeText> lamps = nodes.stream().map(n -> lamp(n, assessment)).toList();
-        long trouble = lamps.stream().filter(BadgeText::bad).count();
-        String count = Messages.text("shell.nodes", nodes.size(), trouble);
+        List<Trouble> troubles =
+                nodes.stream()
+                        .map(n -> NodeBadge.shown(n, assessment).trouble())
+                        .filter(trouble -> trouble != Trouble.NONE)
+                        .toList();
+        String count = nodes.isEmpty() ? "" : count(nodes.size(), troubles);
         return new HeaderFacts(
                 connection.name(),
                 connection.note(),
@@ -70,7 +78,8 @@ record HeaderFacts(
                 snapshot.namespace().label(),
                 product(snapshot.traits()),
                 lamps,
-                nodes.isEmpty() ? "" : count,
+                count,
+                troubles.isEmpty() ? count : Messages.text("shell.nodes.trouble", troubles.size()),
                 StatusFacts.down(assessment),
                 replaced(assessment),
                 snapshot.token().known().filter(_ -> !refused).map(t -> token(t, now)));
@@ -86,10 +95,11 @@ record HeaderFacts(
                 : Messages.text("shell.replaced", count);
     }
 
-    /// The short text: the number of nodes in trouble, if any.
-    String nodesShort() {
-        long trouble = lamps.stream().filter(BadgeText::bad).count();
-        return trouble == 0 ? nodes : Messages.text("shell.nodes.trouble", trouble);
+    private static String count(int nodes, List<Trouble> troubles) {
+        int unhealthy = Collections.frequency(troubles, Trouble.UNHEALTHY);
+        int differ = Collections.frequency(troubles, Trouble.DIFFERS);
+        int failed = troubles.size() - unhealthy - differ;
+        return Messages.text("shell.nodes", nodes, unhealthy, failed, differ);
     }
 
     private static BadgeText place(Tunnel.Kubernetes to, List<String> contexts) {

@@ -37,7 +37,7 @@ record StatusFacts(String updated, String snapshot, String trouble, MountFilter 
         awaited("part.secrets", snapshot.secrets(), snapshot.auths()).ifPresent(parts::add);
         snapshot.nodes()
                 .known()
-                .ifPresent(n -> parts.add(Messages.text("shell.nodes", n.size(), 0)));
+                .ifPresent(n -> parts.add(Messages.text("shell.nodes", n.size(), 0, 0, 0)));
         age.connectionsBefore()
                 .map(at -> Messages.text("board.connectionsAt", TIME.format(at.atZone(zone))))
                 .ifPresent(parts::add);

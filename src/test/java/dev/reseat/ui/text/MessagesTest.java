@@ -62,8 +62,8 @@ class MessagesTest {
     void oneAndManyAreToldApart() {
         assertEquals("1 mount needs a reload", Messages.text("shell.due", 1));
         assertEquals("14,000 mounts need a reload", Messages.text("shell.due", 14_000));
-        assertEquals("5 nodes · 1 unhealthy", Messages.text("shell.nodes", 5, 1));
-        assertEquals("1 node", Messages.text("shell.nodes", 1, 0));
+        assertEquals("5 nodes · 1 unhealthy", Messages.text("shell.nodes", 5, 1, 0, 0));
+        assertEquals("1 node", Messages.text("shell.nodes", 1, 0, 0, 0));
     }
 
     private static Set<String> without(Set<String> some, Set<String> others) {

@@ -2,11 +2,8 @@ package dev.reseat.ui.board.content;
 
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
-import dev.reseat.ui.text.MountBadge;
 import dev.reseat.ui.text.NodeBadge;
 import dev.reseat.ui.text.NodeNames;
-import dev.reseat.ui.text.Tone;
-import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.snapshot.Assessment;
@@ -47,26 +44,10 @@ public record NodeCard(
         return NodeBadge.of(node).bad();
     }
 
-    /// Names the database connections that have failed on a node. A standby opens none.
-    private static List<String> failedConnections(Node node, Assessment assessment) {
-        if (!node.active()) {
-            return List.of();
-        }
-        Namespace here = assessment.snapshot().namespace();
-        return assessment.failures().standing().stream()
-                .filter(f -> f.ofConnection() && f.node().is(node))
-                .map(f -> f.subject(here))
-                .distinct()
-                .toList();
-    }
-
     private static NodeCard of(Node node, Assessment assessment, Instant now) {
-        BadgeText health = NodeBadge.of(node, assessment);
-        // trouble of the node itself comes first
-        List<String> failed =
-                health.tone() == Tone.SUCCESS ? failedConnections(node, assessment) : List.of();
-        boolean hasFailedConnection = !failed.isEmpty();
-        BadgeText seen = MountBadge.ofConnections(failed).orElse(health);
+        NodeBadge.Shown shown = NodeBadge.shown(node, assessment);
+        BadgeText seen = shown.badge();
+        boolean hasFailedConnection = shown.trouble() == NodeBadge.Trouble.FAILED_CONNECTIONS;
         boolean runsPlugins =
                 (node.active() || assessment.snapshot().traits().othersRunPlugins())
                         && !node.seal().closed();
@@ -102,7 +83,7 @@ public record NodeCard(
                         : Messages.text("board.pair", node.role().label(), node.seal().label());
         String detail =
                 // trouble needs the whole line
-                node.version().isEmpty() || seen.bad() || hasFailedConnection
+                node.version().isEmpty() || shown.trouble() != NodeBadge.Trouble.NONE
                         ? seen.word()
                         : Messages.text("board.pair", seen.word(), node.version());
         return new NodeCard(
