@@ -61,7 +61,8 @@ public final class PluginErrorGuide {
             return checksOthers ? OtherNodes.addTo(both) : both;
         }
 
-        /// Leaves out the other nodes and [#RIGHTS_IN_PODS], because a report that is saved again must equal the one in the ticket.
+        /// Leaves out the other nodes, [#RIGHTS_IN_PODS] and the offer to register.
+        /// A report that is saved again must equal the one in the ticket.
         public String forReport() {
             return cause + " " + reportedCure;
         }
@@ -651,10 +652,23 @@ public final class PluginErrorGuide {
                             named(k.cause(), nodes).replace("{build}", build),
                             inPod && k.changesRights()
                                     ? cure.replace("{pods}", "") + " " + RIGHTS_IN_PODS
-                                    : reported,
+                                    : reported + orRegister(k, words, folder, request),
                             k.checksOthers(inPod),
                             reported);
                 });
+    }
+
+    /// Offers the other cure for a wrong sum. It names the release, because a node's file may be damaged.
+    private static String orRegister(
+            Known known, String words, Optional<ReleaseFolder> folder, Request request) {
+        boolean applies =
+                known.fault() == Fault.OTHER_SUM
+                        && !inferred(words)
+                        && folder.isEmpty()
+                        && request != Request.REGISTRATION;
+        return applies
+                ? " If you installed another build on purpose, register it from its release instead."
+                : "";
     }
 
     /// Several nodes become *each of* them, so that the verbs fit.

@@ -135,6 +135,21 @@ class PluginErrorGuideTest {
     }
 
     @Test
+    void onlyAWrongSumOffersToRegisterTheBuildAndReportsKeepTheirWords() {
+        PluginErrorGuide.Advice wrong =
+                PluginErrorGuide.explain("checksums did not match", Product.OPENBAO, List.of())
+                        .orElseThrow();
+        PluginErrorGuide.Advice old =
+                PluginErrorGuide.explain(
+                                PluginErrorGuide.HOLDS_RUNNING_BUILD, Product.OPENBAO, List.of())
+                        .orElseThrow();
+
+        assertTrue(wrong.cure().contains("on purpose, register it"), wrong::cure);
+        assertFalse(wrong.forReport().contains("on purpose"), wrong::forReport);
+        assertFalse(old.cure().contains("on purpose"), old::cure);
+    }
+
+    @Test
     void commandsAreThoseOfTheServer() {
         String words = "plugin not found in the catalog";
         for (Product product : Product.values()) {
