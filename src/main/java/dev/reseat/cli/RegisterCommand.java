@@ -10,7 +10,10 @@ import dev.reseat.release.ReleaseException;
 import dev.reseat.release.SavedProgram;
 import dev.reseat.release.VersionForm;
 import dev.reseat.release.VersionSteps;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadTarget.CatalogEntry;
 import dev.reseat.session.ExitCode;
+import dev.reseat.session.HistoryCheck;
 import dev.reseat.text.Plurals;
 import dev.reseat.text.TextFile;
 import dev.reseat.vault.plugins.EntrySource;
@@ -163,12 +166,20 @@ final class RegisterCommand extends Subcommand {
             rules.followers(form).ifPresent(out::note);
             return declare(declaration.get(), found, steps, out);
         }
-        form.takenOver().lines().forEach(out::say);
-        if (call.practice().isEmpty()) {
-            print(steps, out);
+        String erase = HistoryCheck.Code.VARIABLES_DROPPED.name();
+        ReloadChoice choice = rules.choice(form, approval.accepted.contains(erase));
+        if (choice.target() instanceof CatalogEntry entry && entry.unchanged()) {
+            out.say(
+                    "To send this entry again, and erase any variables that it has, add: --accept "
+                            + erase);
+        } else {
+            form.takenOver().lines().forEach(out::say);
+            if (call.practice().isEmpty()) {
+                print(steps, out);
+            }
         }
         return change.make(
-                form.choice(),
+                choice,
                 form.secrets(),
                 () -> {
                     save(found, rules, form, out);

@@ -157,6 +157,9 @@ final class StoredJson {
 
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = SaysNothing.class)
         boolean denied();
+
+        @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = SaysNothing.class)
+        boolean unchanged();
     }
 
     /// Jackson omits the values that equal this.
@@ -296,10 +299,9 @@ final class StoredJson {
         }
         nodes(plan);
         located(plan);
-        if (plan.path(CHOICE).path("target") instanceof ObjectNode entry
-                && entry.has("image")
-                && !entry.has("runtime")) {
-            entry.put("runtime", "");
+        if (plan.path(CHOICE).path("target") instanceof ObjectNode entry && entry.has("image")) {
+            entry.putIfAbsent("runtime", entry.stringNode(""));
+            entry.putIfAbsent("unchanged", entry.booleanNode(false));
         }
         plan.path("nodes").forEach(OldSentences::completeNode);
         plan.path("checks").forEach(check -> otherIfUnknown(check, "code", Check.Code.values()));

@@ -1,7 +1,12 @@
 package dev.reseat.release;
 
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.ReloadTarget.CatalogEntry;
 import dev.reseat.reload.plan.InheritedSettings;
 import dev.reseat.reload.plan.LatestMounts;
+import dev.reseat.reload.plan.SameEntry;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.EntrySource;
@@ -58,6 +63,18 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
                 "",
                 "",
                 inherited);
+    }
+
+    /// Returns what a session plans for a form. The entry that the catalog has already isn't sent, so that it keeps its variables.
+    ///
+    /// @param erasesVariables true if the user has accepted that; then it is sent too
+    public ReloadChoice choice(VersionForm form, boolean erasesVariables) {
+        CatalogEntry entry = form.entry();
+        boolean keeps =
+                !erasesVariables
+                        && SameEntry.of(entry, form.exactArguments()).in(cluster.snapshot());
+        return new ReloadChoice(
+                keeps ? entry.asUnchanged() : entry, ReloadScope.LOCAL, Pace.CAREFUL);
     }
 
     /// Names the mounts that start a form's version as soon as it is in the catalog, as sentences. Empty if there are none.

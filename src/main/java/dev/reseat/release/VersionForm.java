@@ -1,8 +1,5 @@
 package dev.reseat.release;
 
-import dev.reseat.reload.Pace;
-import dev.reseat.reload.ReloadChoice;
-import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.plan.InheritedSettings;
@@ -116,11 +113,6 @@ public record VersionForm(
         return listed(version);
     }
 
-    /// Returns what a session plans to register it.
-    public ReloadChoice choice() {
-        return new ReloadChoice(entry(), ReloadScope.LOCAL, Pace.CAREFUL);
-    }
-
     /// Returns the entry without the values of arguments and variables.
     public CatalogEntry entry() {
         String sum = SUM.matcher(sha256.strip()).replaceFirst("$1").toLowerCase(Locale.ROOT);
@@ -160,7 +152,7 @@ public record VersionForm(
     }
 
     /// Returns those that were taken over as the server has them. If the user changed none, empty ones stay too.
-    private List<String> exactArguments() {
+    List<String> exactArguments() {
         List<String> old = inherited.map(InheritedSettings::arguments).orElse(List.of());
         if (inherited.filter(from -> argumentsOf(from).equals(arguments)).isPresent()) {
             return old;

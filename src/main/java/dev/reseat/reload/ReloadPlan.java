@@ -334,9 +334,15 @@ public record ReloadPlan(
                 && connections.equals(other.connections);
     }
 
-    /// Returns true if it has a step and no check stops it.
+    /// Returns true if it has something to do, and no check stops it.
     public boolean sendable() {
-        return !steps.isEmpty() && checks.stream().noneMatch(c -> c.level() == Check.Level.STOP);
+        return (!steps.isEmpty() || keepsEntry())
+                && checks.stream().noneMatch(c -> c.level() == Check.Level.STOP);
+    }
+
+    /// Returns true for a registration of what the catalog has already. It has no step, and its run is only recorded.
+    public boolean keepsEntry() {
+        return choice.target() instanceof ReloadTarget.CatalogEntry entry && entry.unchanged();
     }
 
     /// Returns true if something that it starts or restarts is known to fail, so that the user has to override this.

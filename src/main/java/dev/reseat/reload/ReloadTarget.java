@@ -29,6 +29,7 @@ public sealed interface ReloadTarget {
     /// @param variables names of environment variables
     /// @param image container image; empty for a program
     /// @param runtime the container's runtime; empty for the default
+    /// @param unchanged true if the catalog has this very entry. Then nothing is sent, because that would erase its variables.
     record CatalogEntry(
             PluginType type,
             String name,
@@ -38,7 +39,8 @@ public sealed interface ReloadTarget {
             int arguments,
             List<String> variables,
             String image,
-            String runtime)
+            String runtime,
+            boolean unchanged)
             implements ReloadTarget {
         public CatalogEntry {
             variables = List.copyOf(variables);
@@ -54,12 +56,19 @@ public sealed interface ReloadTarget {
                 int arguments,
                 List<String> variables,
                 String image) {
-            this(type, name, build, removes, command, arguments, variables, image, "");
+            this(type, name, build, removes, command, arguments, variables, image, "", false);
         }
 
         public CatalogEntry withRuntime(String other) {
             return new CatalogEntry(
-                    type, name, build, removes, command, arguments, variables, image, other);
+                    type, name, build, removes, command, arguments, variables, image, other,
+                    unchanged);
+        }
+
+        public CatalogEntry asUnchanged() {
+            return new CatalogEntry(
+                    type, name, build, removes, command, arguments, variables, image, runtime,
+                    true);
         }
 
         /// Removes an entry that nothing uses any more.

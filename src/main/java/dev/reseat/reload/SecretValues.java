@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /// Values of a plugin's arguments and environment variables. They can be secrets, so they exist only in memory and in the
 /// request that is sent. Plans, journals and copied commands have placeholders such as `${HTTPS_PROXY}`.
@@ -32,6 +33,13 @@ public final class SecretValues {
             all.put(argument(i + 1), arguments.get(i));
         }
         return new SecretValues(all);
+    }
+
+    /// Returns the values of the first arguments, for a comparison only.
+    public List<String> arguments(int count) {
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(n -> byName.getOrDefault(argument(n), ""))
+                .toList();
     }
 
     static String argument(int number) {

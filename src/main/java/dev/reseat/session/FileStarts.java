@@ -110,7 +110,7 @@ final class FileStarts {
 
     private static List<PluginBuild> changed(ReloadRun run) {
         return run.plan().choice().target() instanceof ReloadTarget.CatalogEntry entry
-                        && run.steps().stream().anyMatch(StepState::touched)
+                        && (entry.unchanged() || run.steps().stream().anyMatch(StepState::touched))
                 ? List.of(entry.build())
                 : List.of();
     }

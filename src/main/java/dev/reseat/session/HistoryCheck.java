@@ -10,6 +10,8 @@ public record HistoryCheck(Code code, String text) {
         /// Mounts are due for a version that a failed or interrupted run has left set.
         LEFT_SET,
         /// A rehearsal hasn't shown for every node whether the new version starts.
-        REHEARSAL_UNCLEAR
+        REHEARSAL_UNCLEAR,
+        /// A registration erases environment variables that an earlier one has given this version.
+        VARIABLES_DROPPED
     }
 }

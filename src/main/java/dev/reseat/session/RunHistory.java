@@ -1,8 +1,6 @@
 package dev.reseat.session;
 
-import dev.reseat.reload.ReloadTarget.CatalogEntry;
 import dev.reseat.reload.RunId;
-import dev.reseat.reload.Verdict;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.journal.ReportFormat;
@@ -42,25 +40,8 @@ public interface RunHistory {
 
     /// Returns true if the newest registration of a build on a cluster named environment variables. No server tells.
     default boolean hasVariables(Site site, PluginChange change) {
-        try {
-            return runs(recent(Integer.MAX_VALUE).stream()
-                            .filter(r -> r.scope().isEmpty())
-                            .toList())
-                    .filter(run -> run.plan().origin().site().isSameCluster(site))
-                    .filter(run -> run.verdict().filter(Verdict::good).isPresent())
-                    .map(run -> run.plan().choice().target())
-                    .filter(CatalogEntry.class::isInstance)
-                    .map(CatalogEntry.class::cast)
-                    .filter(e -> e.type() == change.type() && e.name().equals(change.plugin()))
-                    .filter(e -> e.build().equals(change.to()))
-                    .findFirst()
-                    .filter(e -> !e.variables().isEmpty())
-                    .isPresent();
-        } catch (JournalException e) {
-            System.getLogger(RunHistory.class.getName())
-                    .log(System.Logger.Level.WARNING, "no history of registrations", e);
-            return false;
-        }
+        return RegisteredVariables.read(this, site, change.type(), change.plugin())
+                .has(change.to());
     }
 
     /// Creates a report, also of a run that the journal doesn't have.

@@ -203,6 +203,6 @@ class NewVersionTest {
         CatalogEntry entry = form.entry();
         assertEquals("sso v1.0.0", entry.label());
         assertEquals("ab".repeat(32), entry.build().sha256());
-        assertFalse((form + " " + form.choice()).contains("s3cret"));
+        assertFalse((form + " " + form.entry()).contains("s3cret"));
     }
 }

@@ -25,6 +25,10 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
             found.stop(Code.CATALOG_CHANGE_FORBIDDEN, forbidden.get());
             return;
         }
+        if (entry.unchanged()) {
+            unchanged(entry);
+            return;
+        }
         rights(entry);
         declarations(entry);
         if (entry.removes()) {
@@ -35,6 +39,23 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
             LatestMounts.following(assessment, entry.type(), entry.name(), entry.build().version())
                     .ifPresent(text -> found.warn(RiskKind.HITS_OTHERS, Code.FOLLOWS_LATEST, text));
         }
+    }
+
+    private void unchanged(ReloadTarget.CatalogEntry entry) {
+        boolean read =
+                catalog()
+                        .flatMap(c ->
+                                c.row(entry.type(), entry.name(), entry.build().version())
+                                        .flatMap(c::launch))
+                        .isPresent();
+        found.note(
+                Code.ALREADY_REGISTERED,
+                "%s is already registered %s. Nothing is sent, so it keeps any environment variables."
+                        .formatted(
+                                entry.label(),
+                                read
+                                        ? "like this"
+                                        : "with this sha256, and your token may not read its file name and arguments"));
     }
 
     private ServerTraits traits() {

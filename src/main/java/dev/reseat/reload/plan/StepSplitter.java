@@ -91,6 +91,9 @@ final class StepSplitter {
             case ReloadTarget.Rehearsal _, ReloadTarget.Connections _ -> {
                 return new Cut(List.of(), List.of());
             }
+            case ReloadTarget.CatalogEntry entry when entry.unchanged() -> {
+                return new Cut(List.of(), List.of());
+            }
             case ReloadTarget.CatalogEntry entry -> {
                 return new Cut(
                         List.of(),

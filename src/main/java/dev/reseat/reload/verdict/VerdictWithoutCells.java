@@ -54,6 +54,13 @@ final class VerdictWithoutCells {
     Optional<Verdict> decide() {
         return switch (plan.choice().target()) {
             case ReloadTarget.Rehearsal r -> Optional.of(interrupted(r));
+            case ReloadTarget.CatalogEntry entry when entry.unchanged() ->
+                    Optional.of(
+                            new Verdict(
+                                    VERIFIED,
+                                    entry.label()
+                                            + " is in the catalog already, so nothing was sent.",
+                                    ""));
             case ReloadTarget.ActiveNode _, ReloadTarget.CatalogEntry _, ReloadTarget.Connections _
                     when sent().isEmpty() ->
                     Optional.empty();

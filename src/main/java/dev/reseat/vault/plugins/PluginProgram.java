@@ -25,7 +25,7 @@ public record PluginProgram(
     }
 
     public LaunchSettings launch() {
-        return new LaunchSettings(args.size(), image, runtime);
+        return LaunchSettings.of(args, image, runtime);
     }
 
     /// Returns true if a server's words say that the program is missing or unreadable.

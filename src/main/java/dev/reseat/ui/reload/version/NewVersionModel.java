@@ -10,6 +10,7 @@ import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.FailedChange;
 import dev.reseat.session.Approval;
 import dev.reseat.session.Connection;
+import dev.reseat.session.HistoryCheck;
 import dev.reseat.session.Refusal;
 import dev.reseat.session.Session;
 import dev.reseat.ui.reload.model.RunFeed;
@@ -25,9 +26,12 @@ import dev.reseat.vault.snapshot.Assessment;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleBooleanProperty;
 
 /// Registers a new version of a plugin, so that mounts can move to it. Plans and sends it like a reload. If the
 /// server's configuration declares the plugin, sends nothing and waits for the version.
@@ -48,6 +52,9 @@ public final class NewVersionModel {
 
     private final ReadOnlyObjectWrapper<Inherited> inherited =
             new ReadOnlyObjectWrapper<>(Inherited.NONE);
+
+    /// True while the user accepts that the form erases the version's environment variables.
+    private final BooleanProperty erases = new SimpleBooleanProperty();
 
     /// Counts how often the dialog was opened or closed, so that a late answer is dropped.
     private int shown;
@@ -113,6 +120,7 @@ public final class NewVersionModel {
 
     private void show(Optional<Subject> next) {
         awaited = Optional.empty();
+        erases.set(false);
         step.set(new Step.Editing(""));
         release.clear();
         shown++;
@@ -125,7 +133,9 @@ public final class NewVersionModel {
         int asked = shown;
         inherited.set(new Inherited(true, Optional.empty()));
         threads.ask(
-                () -> rules.inherit(from.cluster()),
+                () -> {
+                    return rules.inherit(from.cluster());
+                },
                 settings -> {
                     if (asked == shown) {
                         inherited.set(new Inherited(false, settings));
@@ -208,7 +218,17 @@ public final class NewVersionModel {
     Optional<ReloadPlan> plan(VersionForm form) {
         return session.get()
                 .filter(_ -> !inherited.get().awaited() && problem(form).isEmpty())
-                .flatMap(on -> shownProperty().get().map(now -> on.draft(now, form.choice())));
+                .flatMap(on ->
+                        rules().map(r -> on.draft(r.cluster(), r.choice(form, erases.get()))));
+    }
+
+    /// Returns the risks of a plan that the history knows.
+    List<HistoryCheck> historyChecks(ReloadPlan plan) {
+        return session.get().map(on -> on.historyChecks(plan)).orElse(List.of());
+    }
+
+    BooleanProperty erasesProperty() {
+        return erases;
     }
 
     Optional<Connection> connection() {
@@ -228,8 +248,10 @@ public final class NewVersionModel {
 
     /// Returns the approval for a form, unless the session objects to it. A running rehearsal is reported only when the user sends.
     Optional<Approval> approval(VersionForm form, String typed) {
+        Set<HistoryCheck.Code> accepted =
+                erases.get() ? Set.of(HistoryCheck.Code.VARIABLES_DROPPED) : Set.of();
         return plan(form)
-                .map(plan -> Approval.of(plan).named(typed))
+                .map(plan -> Approval.of(plan).named(typed).despite(accepted))
                 .filter(a -> session.get().filter(on -> allows(on, a)).isPresent());
     }
 
@@ -268,7 +290,12 @@ public final class NewVersionModel {
                             on,
                             approval.get(),
                             form.secrets(),
-                            refusal -> fail(new Step.Editing(refusal.why()), asked));
+                            refusal -> {
+                                fail(new Step.Editing(refusal.why()), asked);
+                                if (refusal.code() == Refusal.Code.CHANGED) {
+                                    readAgain.run();
+                                }
+                            });
                 });
     }
 

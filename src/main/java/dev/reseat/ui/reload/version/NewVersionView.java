@@ -8,6 +8,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.plan.InheritedSettings;
 import dev.reseat.reload.verdict.FailedChange;
 import dev.reseat.session.Connection;
+import dev.reseat.session.HistoryCheck;
 import dev.reseat.ui.kit.FittedScroll;
 import dev.reseat.ui.kit.Fold;
 import dev.reseat.ui.kit.PanelWidgets;
@@ -35,6 +36,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
@@ -58,6 +60,7 @@ public final class NewVersionView extends Overlay {
     private final TextArea variables = area("version-variables");
     private final Label place = PanelWidgets.words("", "code", "muted");
     private final NameField name = new NameField("version-confirm-name");
+    private final CheckBox erase = new CheckBox(Messages.text("version.erase"));
     private final Button choose;
     private final Button register;
     private final Button check;
@@ -121,6 +124,7 @@ public final class NewVersionView extends Overlay {
                         title,
                         place,
                         body,
+                        erase,
                         name,
                         PanelWidgets.row(
                                 "reload-buttons", check, PanelWidgets.space(), cancel, register));
@@ -140,6 +144,14 @@ public final class NewVersionView extends Overlay {
         model.inheritedProperty().addListener((_, _, now) -> showInherited(now));
         version.textProperty().subscribe(this::followVersion);
         model.release().stateProperty().addListener((_, _, now) -> showRelease(now));
+        erase.setId("version-erase");
+        erase.setWrapText(true);
+        erase.selectedProperty().bindBidirectional(model.erasesProperty());
+        model.erasesProperty().subscribe(() -> showState());
+        // The consent is for the variables that the user has seen named.
+        for (TextInputControl field : List.of(version, variables)) {
+            field.textProperty().subscribe(() -> erase.setSelected(false));
+        }
         inputs().forEach(i -> i.textProperty().addListener((_, _, _) -> showState()));
         model.subjectProperty().subscribe(this::show);
         model.shownProperty().subscribe(() -> showState());
@@ -329,10 +341,13 @@ public final class NewVersionView extends Overlay {
     private void showState(VersionForm form) {
         EntrySource way = model.way();
         showFields(way);
+        Optional<ReloadPlan> plan = way.declared() ? Optional.empty() : model.plan(form);
+        boolean keeps = keepsEntry(plan);
+        String inheritance = keeps ? "" : form.inheritance();
         inherited.setText(
                 model.inheritedProperty().get().awaited()
                         ? Messages.text("version.inherited.reading")
-                        : form.inheritance());
+                        : inheritance);
         name.askFor(model.guarded(form));
         NewVersionModel.Step step = model.stepProperty().get();
         ReleaseModel.State release = model.release().stateProperty().get();
@@ -351,11 +366,17 @@ public final class NewVersionView extends Overlay {
         // In a low window, the card needs the room.
         Visibility.show(about, !shipped.isVisible() || way.declared() || model.simulated());
         List<Card> all = new ArrayList<>(mistakes(form, step));
+        List<HistoryCheck> dropped = plan.map(model::historyChecks).orElse(List.of());
+        dropped.forEach(check ->
+                all.add(
+                        Card.framed("version-dropped", Tone.DANGER, "")
+                                .with(new TextLine(TextLine.Mark.BAD, check.text()))));
+        Visibility.show(erase, keeps || !dropped.isEmpty() || erase.isSelected());
         Card steps = new StepsCard(model.steps(form), !way.declared()).card();
         // A warning about a block comes before the block. A plan is about the last step.
         all.addAll(way.declared() ? showDeclaration(form) : List.of());
-        all.addAll(steps.empty() ? List.of() : List.of(steps));
-        all.addAll(way.declared() ? List.of() : showRegistration(form));
+        all.addAll(steps.empty() || keeps ? List.of() : List.of(steps));
+        all.addAll(way.declared() ? List.of() : showRegistration(form, plan));
         cards.show(all);
     }
 
@@ -378,15 +399,30 @@ public final class NewVersionView extends Overlay {
         Visibility.show(check, way.declared());
     }
 
-    private List<Card> showRegistration(VersionForm form) {
-        Optional<ReloadPlan> plan = model.plan(form);
+    private List<Card> showRegistration(VersionForm form, Optional<ReloadPlan> plan) {
         boolean sends = model.registering();
+        boolean keeps = keepsEntry(plan);
+        String action = sends ? "version.registering" : "version.register";
         register.setText(
                 Messages.text(
-                        sends ? "version.registering" : "version.register",
+                        keeps ? "version.declare.use" : action,
                         model.problem(form).isPresent() ? "" : form.listedVersion()));
         register.setDisable(sends || model.approval(form, name.input().getText()).isEmpty());
-        return plan.map(p -> PlanCards.all(p, saidAbove(p))).orElse(List.of());
+        return plan.map(p -> keeps ? List.of(unchanged(p)) : PlanCards.all(p, saidAbove(p)))
+                .orElse(List.of());
+    }
+
+    private static boolean keepsEntry(Optional<ReloadPlan> plan) {
+        return plan.filter(p -> p.keepsEntry() && p.sendable()).isPresent();
+    }
+
+    private static Card unchanged(ReloadPlan plan) {
+        return Card.framed("version-unchanged", Tone.NEUTRAL, "")
+                .with(
+                        plan.checks().stream()
+                                .filter(c -> c.code() == Check.Code.ALREADY_REGISTERED)
+                                .map(c -> TextLine.plain(c.text()))
+                                .toArray(TextLine[]::new));
     }
 
     private static List<Check> saidAbove(ReloadPlan plan) {

@@ -1,0 +1,98 @@
+package dev.reseat.session;
+
+import dev.reseat.reload.Check;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadTarget.CatalogEntry;
+import dev.reseat.reload.Verdict;
+import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.address.Site;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The environment variables that this computer has registered for the versions of one plugin. No server reveals them.
+///
+/// @param entries for each version, its newest good change, and the later ones whose end is unknown
+record RegisteredVariables(List<CatalogEntry> entries) {
+    static final RegisteredVariables NONE = new RegisteredVariables(List.of());
+
+    /// Searches the history. One that can't be read shows none. Blocks.
+    static RegisteredVariables read(RunHistory history, Site site, PluginType type, String name) {
+        List<CatalogEntry> entries = new ArrayList<>();
+        Set<String> settled = new HashSet<>();
+        for (ReloadRun run : runsWithoutScope(history)) {
+            if (run.plan().choice().target() instanceof CatalogEntry entry
+                    && entry.type() == type
+                    && entry.name().equals(name)
+                    && !entry.unchanged()
+                    && !settled.contains(entry.build().version())
+                    && run.plan().origin().site().isSameCluster(site)) {
+                if (run.verdict().filter(Verdict::good).isPresent()) {
+                    settled.add(entry.build().version());
+                    entries.add(entry);
+                } else if (run.verdict().filter(v -> v.word() != Verdict.Word.UNKNOWN).isEmpty()) {
+                    entries.add(entry);
+                }
+            }
+        }
+        return new RegisteredVariables(List.copyOf(entries));
+    }
+
+    private static List<ReloadRun> runsWithoutScope(RunHistory history) {
+        try {
+            return history.runs(
+                            history.recent(Integer.MAX_VALUE).stream()
+                                    .filter(r -> r.scope().isEmpty())
+                                    .toList())
+                    .toList();
+        } catch (JournalException e) {
+            System.getLogger(RegisteredVariables.class.getName())
+                    .log(System.Logger.Level.WARNING, "no history of registrations", e);
+            return List.of();
+        }
+    }
+
+    boolean has(PluginBuild build) {
+        return entries.stream().anyMatch(e -> e.build().equals(build) && !e.variables().isEmpty());
+    }
+
+    /// Names the variables that a plan erases, because it overwrites their entry without them.
+    Optional<HistoryCheck> droppedBy(ReloadPlan plan) {
+        boolean overwrites =
+                Stream.of(
+                                Check.Code.ALREADY_REGISTERED,
+                                Check.Code.REPLACES_FILE,
+                                Check.Code.CATALOG_UNREAD)
+                        .anyMatch(plan::says);
+        if (!(plan.choice().target() instanceof CatalogEntry next)
+                || next.unchanged()
+                || !overwrites) {
+            return Optional.empty();
+        }
+        List<String> lacking =
+                entries.stream()
+                        .filter(e -> e.type() == next.type() && e.label().equals(next.label()))
+                        .flatMap(e -> e.variables().stream())
+                        .distinct()
+                        .filter(variable -> !next.variables().contains(variable))
+                        .toList();
+        if (lacking.isEmpty()) {
+            return Optional.empty();
+        }
+        String text =
+                "%s was registered with %s that this would erase for good: %s. Enter %s again, or the plugin may not start at its next reload."
+                        .formatted(
+                                next.label(),
+                                Plurals.of(lacking.size(), "environment variable"),
+                                String.join(", ", lacking),
+                                lacking.size() == 1 ? "it" : "them");
+        return Optional.of(new HistoryCheck(HistoryCheck.Code.VARIABLES_DROPPED, text));
+    }
+}
