@@ -26,7 +26,7 @@ final class SignInAdvice {
                     case VaultFailure.NamespaceIgnored _ -> "Add: --namespace /";
                     default -> why.advice();
                 };
-        return (why.what() + " " + advice).strip()
+        return (why.headline() + " " + advice).strip()
                 + (why.words().isEmpty() ? "" : " Message: " + why.words());
     }
 

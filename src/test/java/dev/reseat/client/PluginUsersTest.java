@@ -126,7 +126,8 @@ class PluginUsersTest {
         cluster.one.put("team1 sys/auth", AnsweringCluster.error(500, "broken"));
         ClusterSnapshot snapshot = cluster.read().snapshot();
         assertEquals(List.of(), snapshot.unreadElsewhere(PluginType.SECRET));
-        assertLinesMatch(List.of("team1 \\(.*500\\)"), snapshot.unreadElsewhere(PluginType.AUTH));
+        assertLinesMatch(
+                List.of("team1 \\(.*500: “broken”\\)"), snapshot.unreadElsewhere(PluginType.AUTH));
     }
 
     @Test

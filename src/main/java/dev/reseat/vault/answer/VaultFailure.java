@@ -181,6 +181,9 @@ public sealed interface VaultFailure {
             case NotFound _ -> "the server has nothing by that name";
             case RateLimited f -> f.clause();
             case QuotaFull f -> "the server answered “" + f.words() + "”";
+            case Rejected f when f.status() >= 500 && !f.words().isEmpty() ->
+                    "the server refused with status %s: “%s”"
+                            .formatted(f.status(), f.words().replaceAll("\\s+", " "));
             case Rejected f -> "the server refused with status " + f.status();
             case NotVault f when f.mayLackNode() ->
                     "%s answers with status %s, possibly from a gateway that reaches no node"
@@ -207,6 +210,11 @@ public sealed interface VaultFailure {
         // Programs and addresses keep their spelling.
         boolean name = b.matches("(?s)(?:ssh|kubectl|https?:)\\W.*");
         return (name ? b : Character.toUpperCase(b.charAt(0)) + b.substring(1)) + ".";
+    }
+
+    /// Returns [#what()] for a place that shows the server's [#words()] separately.
+    default String headline() {
+        return this instanceof Rejected f ? new Rejected(f.tried(), f.status(), "").what() : what();
     }
 
     /// Tells the user how to solve it, as a sentence.

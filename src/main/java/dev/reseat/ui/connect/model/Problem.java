@@ -52,7 +52,7 @@ public record Problem(
                         : Optional.empty();
         Optional<FormFix> instead = failure.instead().map(FormFix::use);
         return new Problem(
-                failure.what(),
+                failure.headline(),
                 // Nothing was sent if the certificate isn't trusted or the tunnel failed.
                 shown.isPresent() || failure instanceof VaultFailure.RouteFailed
                         ? ""
