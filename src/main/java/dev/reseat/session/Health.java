@@ -2,14 +2,17 @@ package dev.reseat.session;
 
 import dev.reseat.reload.advice.RunFailures;
 import dev.reseat.reload.plan.ExpectedNodes;
+import dev.reseat.text.Plurals;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Balancing;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.traits.ServerTraits;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -118,6 +121,31 @@ public record Health(Assessment now) {
                                         && endangered.contains(node.asked()))
                         .map(balancing::answering)
                         .toList());
+    }
+
+    /// Names the standbys whose plugin files no probe shows, because they run no plugins. Empty without external plugins.
+    public Optional<String> uncheckedFiles() {
+        ClusterSnapshot snapshot = now.snapshot();
+        ServerTraits traits = snapshot.traits();
+        boolean external =
+                snapshot.mounts().stream().anyMatch(Mount::external)
+                        || snapshot.catalog().known().stream()
+                                .flatMap(catalog -> catalog.plugins().stream())
+                                .anyMatch(plugin -> !plugin.builtin());
+        List<String> idle =
+                snapshot.nodes().known().orElse(List.of()).stream()
+                        .filter(node -> !node.active() && !snapshot.absent(node))
+                        .filter(node ->
+                                !traits.othersRunPlugins()
+                                        || ExpectedNodes.runsNoPlugins(traits, node))
+                        .map(Node::name)
+                        .toList();
+        if (!external || idle.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "Reseat can’t check the plugin files on %s, because a standby of this cluster runs no plugins."
+                        .formatted(Plurals.some(idle)));
     }
 
     public NodeState of(Node node) {
