@@ -47,7 +47,7 @@ final class StatusDocument {
         plugins(status.putArray("plugins"), now);
         ArrayNode mounts = status.putArray("mounts");
         now.mounts().stream()
-                .filter(a -> !a.mount().singleton())
+                .filter(a -> !a.hidden())
                 .filter(a -> !a.mount().builtin() || !(a.state() instanceof MountState.InOrder))
                 .forEach(a -> mount(mounts.addObject(), a));
         return status;

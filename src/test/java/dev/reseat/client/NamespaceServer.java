@@ -33,6 +33,7 @@ import mockwebserver3.RecordedRequest;
 public final class NamespaceServer extends Dispatcher implements AutoCloseable {
     private final MockWebServer server = new MockWebServer();
     private final Map<String, MockResponse> answers = new ConcurrentHashMap<>();
+    private final Map<String, MockResponse> once = new ConcurrentHashMap<>();
     private final Queue<String> asked = new ConcurrentLinkedQueue<>();
     private final AtomicInteger now = new AtomicInteger();
     private final AtomicInteger most = new AtomicInteger();
@@ -59,7 +60,10 @@ public final class NamespaceServer extends Dispatcher implements AutoCloseable {
             String in = request.getHeaders().get("X-Vault-Namespace");
             String key = (in == null ? "" : in) + " " + request.getUrl().encodedPath().substring(4);
             asked.add(key);
-            return answers.getOrDefault(key, answer(404, "{\"errors\":[]}"));
+            MockResponse first = once.remove(key);
+            return first != null
+                    ? first
+                    : answers.getOrDefault(key, answer(404, "{\"errors\":[]}"));
         } finally {
             now.decrementAndGet();
         }
@@ -98,6 +102,11 @@ public final class NamespaceServer extends Dispatcher implements AutoCloseable {
     /// @param question namespace, blank, path
     void put(String question, MockResponse answer) {
         answers.put(question, answer);
+    }
+
+    /// Answers a question otherwise the next time only.
+    void putOnce(String question, MockResponse answer) {
+        once.put(question, answer);
     }
 
     /// Refuses a question as for a token without the right.

@@ -23,7 +23,9 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.NodeReports;
+import dev.reseat.vault.traits.Product;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import mockwebserver3.MockResponse;
 import org.junit.jupiter.api.AutoClose;
@@ -112,6 +114,42 @@ class OnlyAnswersAreHealthTest {
         cluster.two.put(" sys/mounts/docs", error(status, ofNode));
 
         assertEquals(List.of(Concern.DOWN), concerns(cluster.read()));
+    }
+
+    /// An audit device that sends datagrams refuses a long answer.
+    @Test
+    void aMountWhoseHelpTextAloneFailsResponds() {
+        cluster.two.put(" docs/", error(500, "internal error"));
+        cluster.two.put(" docs/reseat-probe", error(404, "unsupported path"));
+
+        assertEquals(List.of(), concerns(cluster.read()));
+    }
+
+    /// A failed initialization refuses only the request that has started the plugin.
+    @Test
+    void anInternalErrorThatComesOnlyOnceIsNotBlamedOnTheHelpText() {
+        cluster.two.putOnce(" docs/", error(500, "internal error"));
+        cluster.two.put(" docs/reseat-probe", error(404, "unsupported path"));
+
+        assertEquals(List.of(Concern.DOWN), concerns(cluster.read()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500, failed to decode plugin entry", "503, namespace is sealed"})
+    void aReadingThatTheServerFailsQuotesItsWords(int status, String words) {
+        cluster.one.put(" sys/plugins/catalog", error(status, words));
+
+        assertSays("status %s: “%s”".formatted(status, words), cluster.read());
+    }
+
+    @Test
+    void theFilesOfStandbysThatRunNoPluginsAreNamedAsUnchecked() {
+        Health idle = new Health(cluster.read(Product.VAULT_COMMUNITY, "2.0.1"));
+
+        String note = idle.uncheckedFiles().orElseThrow();
+        assertTrue(note.contains("two") && note.contains("three") && !note.contains("one"), note);
+        assertEquals(List.of(), idle.concerns());
+        assertEquals(Optional.empty(), new Health(cluster.read()).uncheckedFiles());
     }
 
     @Test

@@ -69,6 +69,8 @@ class SingleMountsTest {
     @Test
     void aNodeThatHasNoMoreToSayThanInternalErrorDoesNotServeTheMount() {
         played.server().play("GET", "/v1/one/", 500, "{\"errors\":[\"internal error\"]}");
+        played.server()
+                .play("GET", "/v1/one/reseat-probe", 500, "{\"errors\":[\"internal error\"]}");
         assertInstanceOf(
                 Probe.Down.class,
                 played.cluster(Namespace.ROOT)

@@ -13,7 +13,13 @@ public record BalancedProbe(HttpConnection connection, NodesReader nodes, Revive
     private static final int FOR_EACH_NODE = 3;
 
     /// Probes for a snapshot. After a gateway's limit it asks again, unless another node could answer then and hide a failure.
-    Probe probeForSnapshot(NodeAddress at, MountLocation mount) {
+    Probe probeForSnapshot(NodeAddress at, MountLocation mount, boolean builtin) {
+        if (builtin
+                && !revived.remembers(at, mount)
+                && new NodeMountReader(revived.client(), mount.namespace())
+                        .answersBriefly(at, mount.path())) {
+            return new Probe.Serves();
+        }
         return nodes.takingTurnsAt(at) == 1
                 ? revived.repeating().probe(at, mount, nodes.hasOwnAddress(at))
                 : probe(at, mount);

@@ -82,7 +82,9 @@ final class ExternalMountsCache {
         }
         for (Mount m : now.mounts()) {
             PluginBuild row = rows.remove(new MountLocation(now.namespace(), m.path()));
-            if (active.isPresent() && m.external() && (row == null || !row.equals(m.running()))) {
+            if (active.isPresent()
+                    && m.canFailToStart()
+                    && (row == null || !row.equals(m.running()))) {
                 return false;
             }
         }

@@ -34,6 +34,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -53,7 +54,7 @@ public final class ExternalMountsReader {
     /// The first reason why a list of a node is missing, by its address.
     private final Map<NodeAddress, String> unlisted = new ConcurrentHashMap<>();
 
-    /// The accessor of each row for which the server reports one.
+    /// The accessor of each external row for which the server reports one.
     private final Map<Row, String> accessors = new ConcurrentHashMap<>();
 
     /// The tables of secrets engines and auth methods, as each node has given them.
@@ -70,10 +71,11 @@ public final class ExternalMountsReader {
 
     /// Reads all lists. Never fails: unreadable lists become gaps.
     public ExternalMounts read(Part<List<Node>> nodes) {
-        return read(nodes, this::tables);
+        return read(nodes, this::tables, Mount::external);
     }
 
-    /// Reads all lists but those of the active node that a refresh has just read.
+    /// Reads all lists but those of the active node that a refresh has just read. Adds rows for builtin mounts, from which
+    /// [BuiltinSample] selects.
     ///
     /// @param at where the refresh has read its mount tables
     ExternalMounts read(ClusterSnapshot refresh, NodeAddress at) {
@@ -85,18 +87,21 @@ public final class ExternalMountsReader {
                                         && place.node().asked().equals(at)
                                         && place.namespace().equals(refresh.namespace())
                                 ? known
-                                : tables(place));
+                                : tables(place),
+                Mount::canFailToStart);
     }
 
     private ExternalMounts read(
-            Part<List<Node>> nodes, Function<Place, List<Part<List<Mount>>>> tables) {
+            Part<List<Node>> nodes,
+            Function<Place, List<Part<List<Mount>>>> tables,
+            Predicate<Mount> wanted) {
         List<Node> asked = asked(nodes);
         Map<Namespace, List<Row>> rows = new TreeMap<>();
         Namespace here = connection.namespace();
         Set<String> unlistedNamespaces = new TreeSet<>();
         Set<Namespace> found;
         try (Wave wave = new Wave()) {
-            var own = wave.start(() -> rows(List.of(here), asked, tables));
+            var own = wave.start(() -> rows(List.of(here), asked, tables, wanted));
             var reach =
                     wave.start(() ->
                             new NamespacesInReach(connection, gaps, forbidden, unlistedNamespaces)
@@ -106,7 +111,7 @@ public final class ExternalMountsReader {
         }
 
         List<Namespace> others = found.stream().filter(n -> !n.equals(here)).toList();
-        rows.putAll(rows(others, asked, tables));
+        rows.putAll(rows(others, asked, tables, wanted));
         List<Row> all =
                 rows.values().stream()
                         .flatMap(List::stream)
@@ -196,7 +201,8 @@ public final class ExternalMountsReader {
     private Map<Namespace, List<Row>> rows(
             List<Namespace> namespaces,
             List<Node> asked,
-            Function<Place, List<Part<List<Mount>>>> tables) {
+            Function<Place, List<Part<List<Mount>>>> tables,
+            Predicate<Mount> wanted) {
         List<Place> places =
                 namespaces.stream()
                         .flatMap(n -> asked.stream().map(node -> new Place(node, n)))
@@ -208,7 +214,7 @@ public final class ExternalMountsReader {
                     }
                     List<Part<List<Mount>>> both = tables.apply(place);
                     given.put(place, both);
-                    return both.stream().flatMap(t -> rows(place, t)).toList();
+                    return both.stream().flatMap(t -> rows(place, t, wanted)).toList();
                 };
         // Each place has two lists.
         return new Lanes(Lanes.PER_NODE / 2)
@@ -291,16 +297,13 @@ public final class ExternalMountsReader {
         }
     }
 
-    private Stream<Row> rows(Place place, Part<List<Mount>> table) {
+    private Stream<Row> rows(Place place, Part<List<Mount>> table, Predicate<Mount> wanted) {
         switch (table) {
             case Part.Unreadable<List<Mount>> u -> missed(place, u.why());
             case Part.Partial<List<Mount>> p -> missed(place, p.why());
             case Part.Known<List<Mount>> _, Part.Awaited<List<Mount>> _ -> {}
         }
-        return table.known().stream()
-                .flatMap(List::stream)
-                .filter(Mount::external)
-                .map(m -> row(place, m));
+        return table.known().stream().flatMap(List::stream).filter(wanted).map(m -> row(place, m));
     }
 
     private Row row(Place place, Mount mount) {
@@ -314,7 +317,7 @@ public final class ExternalMountsReader {
                         false,
                         "",
                         mount.configuredVersion());
-        if (!mount.accessor().isEmpty()) {
+        if (mount.external() && !mount.accessor().isEmpty()) {
             accessors.put(row, mount.accessor());
         }
         return row;

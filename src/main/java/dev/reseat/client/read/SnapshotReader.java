@@ -287,7 +287,7 @@ public record SnapshotReader(
         return snapshot.mounts().stream().filter(Mount::external).toList();
     }
 
-    /// Reads and probes external mounts. Skips them during a reload, and for a token with a
+    /// Reads and probes external mounts, and a sample of the builtin ones. Skips them during a reload, and for a token with a
     /// limited number of uses.
     private Part<ExternalMounts> readExternal(
             ClusterSnapshot rest, MountTableNode at, Caches caches) {
@@ -303,12 +303,21 @@ public record SnapshotReader(
         Function<ExternalMounts.Row, MountProbes.Found> probe =
                 row ->
                         new MountProbes.Found(
-                                earlier.isPresent() ? running(row) : null,
+                                earlier.isPresent() && !row.running().builtin()
+                                        ? running(row)
+                                        : null,
                                 new BalancedProbe(connection, nodes, revived)
-                                        .probeForSnapshot(row.node(), row.mount()),
+                                        .probeForSnapshot(
+                                                row.node(), row.mount(), row.running().builtin()),
                                 revived.awaitsRestart(row.node(), row.mount()).orElse(null));
         return new Part.Known<>(
-                caches.probes().check(listed, again, connection.client().pace()::queuedHere, probe),
+                caches.probes()
+                        .check(
+                                listed,
+                                row -> revived.remembers(row.node(), row.mount()),
+                                again,
+                                connection.client().pace()::queuedHere,
+                                probe),
                 clock.instant());
     }
 

@@ -126,6 +126,10 @@ public final class ClusterAdvice {
         if (!repaired.isEmpty()) {
             found.add(advise(repaired, Optional.empty()));
         }
+        mounts.stream()
+                .flatMap(path -> now.mount(path).stream())
+                .filter(a -> a.mount().singleton() && a.down())
+                .forEach(a -> found.add(disable(a.mount().path())));
         if (skipped > 0) {
             String note =
                     "Steps for %s of mounts follow once these are done."
@@ -139,6 +143,19 @@ public final class ClusterAdvice {
                             List.of()));
         }
         return List.copyOf(found);
+    }
+
+    /// No plan can hold a system mount, and no plugin can replace it.
+    private static MountAdvice disable(MountPath mount) {
+        String text =
+                "Disable %s, because this server can’t run it. That deletes its data, so take a backup if you may return to the former server."
+                        .formatted(mount);
+        return new MountAdvice(
+                List.of(mount),
+                Optional.empty(),
+                List.of(),
+                NextSteps.byHand(List.of(new ManualStep(ManualStep.Kind.REMOVE_OBSTACLE, text))),
+                List.of());
     }
 
     /// Returns the mounts that the recommended step moves, which need no advice of their own.

@@ -288,6 +288,10 @@ final class StateRules {
                                 f.type() == mount.mount().path().type()
                                         && f.plugin().equals(mount.mount().plugin()))
                         .toList();
+        // A mount that starts the builtin anyway has nothing to gain from being set to its version.
+        if (mount.next() instanceof NextStart.Row(Plugin next, _) && next.builtin()) {
+            builds.removeIf(PluginBuild::builtin);
+        }
         return builds.stream()
                 .filter(build ->
                         failed.stream()

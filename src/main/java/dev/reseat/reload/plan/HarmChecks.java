@@ -60,10 +60,10 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
                 .ifPresent(c -> new FileChecks(assessment, c, plan, found).add(evidence.start()));
         if (plan.mounts().stream().anyMatch(PlannedMount::external)) {
             failures();
-            tainted();
-            cannotSave();
-            awaitedRestart();
         }
+        tainted();
+        cannotSave();
+        awaitedRestart();
         builtins();
     }
 

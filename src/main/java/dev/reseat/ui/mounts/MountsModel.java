@@ -198,7 +198,7 @@ public final class MountsModel {
                 () -> table.show(List.of(), ""));
     }
 
-    /// Creates a row per reloadable mount, followed by the connections if it is a database engine.
+    /// Creates a row per mount that isn't hidden, followed by the connections if it is a database engine.
     private static List<MountRow> rows(Assessment assessment) {
         ClusterSnapshot snapshot = assessment.snapshot();
         Map<MountPath, List<DatabaseConnection>> connections =
@@ -207,7 +207,7 @@ public final class MountsModel {
         NodeNames names = NodeNames.of(Optional.of(assessment));
         List<MountRow> rows = new ArrayList<>();
         for (Assessed a : assessment.mounts()) {
-            if (a.mount().singleton()) {
+            if (a.hidden()) {
                 continue;
             }
             MountRow row = MountRow.of(a, assessment.all().isPresent(), names);

@@ -37,8 +37,8 @@ public record Mount(
 
     private static final Set<String> KV_ENGINES = Set.of("kv", "generic");
 
-    private static final Set<String> SINGLETONS =
-            Set.of("system", "token", "cubbyhole", "identity", "agent_registry");
+    /// Types of the system mounts without which no server runs.
+    private static final Set<String> CORE = Set.of("system", "token", "cubbyhole", "identity");
 
     /// Creates a mount that a pin can decide for.
     public Mount(
@@ -105,8 +105,16 @@ public record Mount(
     /// Returns true if the server never reloads it: `sys/`, `identity/`, `cubbyhole/`, `auth/token/` and their counterparts
     /// in child namespaces (`ns_system` and so on). Vault 2.0 added `agent-registry/`.
     public boolean singleton() {
-        String name = plugin.startsWith("ns_") ? plugin.substring(3) : plugin;
-        return SINGLETONS.contains(name);
+        return CORE.contains(systemType()) || systemType().equals("agent_registry");
+    }
+
+    private String systemType() {
+        return plugin.startsWith("ns_") ? plugin.substring(3) : plugin;
+    }
+
+    /// Returns true if a node can run without this mount's plugin. A builtin may be overridden, or gone after a migration.
+    public boolean canFailToStart() {
+        return external() || (builtin() && !alwaysBuiltin() && !CORE.contains(systemType()));
     }
 
     /// Returns true if servers run their own engine for every mount of this type, whatever the catalog has.

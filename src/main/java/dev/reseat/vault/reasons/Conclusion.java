@@ -25,7 +25,10 @@ record Conclusion(Evidence e) {
             case MountState.LastReloadFailed _ -> "The server log shows the cause.";
             case MountState.Down d
                     when !d.tainted() && e.assessed().next() instanceof NextStart.NoRow gone ->
-                    gone.missing() + " isn’t in the catalog, so it can’t start.";
+                    e.mount().builtin() && gone.version().isEmpty()
+                            ? "This server has no builtin %s, so it can’t start."
+                                    .formatted(gone.name())
+                            : gone.missing() + " isn’t in the catalog, so it can’t start.";
             case MountState.Down _ -> adviceWhenDown();
             case MountState.CannotSave s -> s.why();
             case MountState.Differs d -> d.why();

@@ -34,6 +34,13 @@ public record Reasoning(String question, String answer, String quote, List<Reaso
     /// Explains one mount. Linear in the number of catalog rows and nodes.
     public static Reasoning of(Assessment assessment, Assessed assessed, NodeReports words) {
         Evidence e = new Evidence(assessment.snapshot(), assessed, words);
+        if (assessed.mount().singleton() && assessed.down()) {
+            return new Reasoning(
+                    question(e),
+                    "It is a system mount that this server can’t run, usually left over from a migration or downgrade.",
+                    e.serverError(),
+                    List.of());
+        }
         if (assessed.mount().singleton()) {
             String why = "It is part of the server itself, which a reload doesn’t restart.";
             return new Reasoning(

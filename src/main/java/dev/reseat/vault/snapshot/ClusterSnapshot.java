@@ -97,7 +97,7 @@ public record ClusterSnapshot(
             }
         }
         for (ExternalMounts.Row r : external().rows()) {
-            if (!r.mount().namespace().equals(namespace)) {
+            if (!r.mount().namespace().equals(namespace) && !r.running().builtin()) {
                 catalog.known()
                         .flatMap(c ->
                                 c.row(r.mount().path().type(), r.plugin(), r.running().version()))

@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Mounts with external plugins in all namespaces that the token can see, as each node runs them.
+/// Mounts with external plugins in all namespaces that the token can see, as each node runs them. A snapshot also has
+/// the builtin mounts whose probe has failed, or has no clear answer.
 ///
 /// @param rows one for each mount and node
 /// @param gaps a clause for each thing that could not be read

@@ -46,6 +46,20 @@ public sealed interface NextStart {
         };
     }
 
+    /// Derives it for a mount that is down. A builtin without a catalog entry is then no part of this server, as after a migration.
+    static NextStart ofDown(Mount mount, Part<Catalog> catalog) {
+        boolean gone =
+                mount.builtin()
+                        && mount.canFailToStart()
+                        && mount.configuredVersion().isEmpty()
+                        && catalog.known()
+                                .filter(c ->
+                                        c.row(mount.path().type(), mount.plugin(), "").isEmpty())
+                                .isPresent();
+        NextStart next = of(mount, catalog);
+        return gone && next instanceof Unknown ? new NoRow(mount.plugin(), "") : next;
+    }
+
     private static NextStart inCatalog(Mount mount, Catalog catalog) {
         PluginType type = mount.path().type();
         if (mount.alwaysBuiltin()) {

@@ -116,7 +116,8 @@ final class NodeStates {
         MountLocation location = new MountLocation(namespace, mount.path());
         List<Row> reported = rows.getOrDefault(location, List.of());
         MountState found = found(mount, reported, own);
-        if (!mount.external() || !(found instanceof MountState.InOrder)) {
+        boolean probed = mount.external() || reported.stream().anyMatch(r -> r.running().builtin());
+        if (!probed || !(found instanceof MountState.InOrder)) {
             return found;
         }
         if (spared) {
@@ -152,6 +153,7 @@ final class NodeStates {
         return !traits.standbyLearnsTune()
                 && !active(row)
                 && running != null
+                && !bothBuiltin(row, mount)
                 && !row.running().blank()
                 && !running.blank()
                 && !row.running().version().equals(running.version());
@@ -193,12 +195,22 @@ final class NodeStates {
         boolean current =
                 reported.stream().anyMatch(r -> active(r) && r.running().equals(mount.running()));
         List<Row> others =
-                where(reported, r -> !replicated(r) && !r.running().equals(mount.running()));
+                where(
+                        reported,
+                        r ->
+                                !replicated(r)
+                                        && !r.running().equals(mount.running())
+                                        && !bothBuiltin(r, mount));
         if (!current || others.isEmpty() || !(own instanceof MountState.InOrder)) {
             return own;
         }
         return new MountState.Differs(
                 names(others), difference(mount, others, missedBy(mount, reported)));
+    }
+
+    /// Builtins differ during an upgrade of the servers, and no reload changes that.
+    private static boolean bothBuiltin(Row row, Mount mount) {
+        return row.running().builtin() && mount.builtin();
     }
 
     private boolean replicated(Row row) {

@@ -52,6 +52,7 @@ class MountProbesTest {
         return probes
                 .check(
                         new ExternalMounts(rows, List.of()),
+                        _ -> false,
                         again,
                         () -> queued,
                         row -> {
@@ -135,6 +136,7 @@ class MountProbesTest {
         return probes
                 .check(
                         new ExternalMounts(rows, List.of()),
+                        _ -> false,
                         true,
                         () -> queued,
                         row ->

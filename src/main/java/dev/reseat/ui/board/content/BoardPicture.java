@@ -91,12 +91,12 @@ public record BoardPicture(
         return planned.contains(mount.path()) && !mount.assessed().elsewhere();
     }
 
-    /// Returns the mounts without those that are part of the server, which are never reloaded.
+    /// Returns the mounts without those that are part of the server, unless they are down.
     private static List<BoardMount> mounts(
             Assessment assessment, CatalogRows catalog, BoardConnections connections) {
         List<BoardMount> mounts = new ArrayList<>();
         for (Assessed a : assessment.mounts()) {
-            if (!a.mount().singleton()) {
+            if (!a.hidden()) {
                 String newest = PluginVersions.newest(catalog.of(PluginName.of(a.mount())));
                 BoardMount mount = BoardMount.of(a, newest, assessment.all().isPresent());
                 mounts.add(a.elsewhere() ? mount : connections.above(mount));
