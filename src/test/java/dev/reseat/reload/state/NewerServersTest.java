@@ -25,6 +25,7 @@ import dev.reseat.vault.traits.Product;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,6 +40,33 @@ class NewerServersTest {
         List<ReloadEvent> events = new ArrayList<>(calls.events());
         events.add(new ReloadEvent.Closed(events.size() + 1, Example.START, Verdicts.of(run), 11));
         return ReloadRun.of(run.plan(), events).cells().at(0, 0).state();
+    }
+
+    /// OpenBao 2.7.2 leads. A node of 2.6 starts a mount again whose initialization has failed.
+    private static RecordedCalls reloadOfOneNode(boolean mixed, Answer answer) {
+        ReloadPlan plan = Plans.changing(Example.BAO_2_7, ReloadScope.LOCAL, Pace.CAREFUL, 1);
+        Check versions = new Check(Check.Level.WARNING, Check.Code.MIXED_SERVER_VERSIONS, "Mixed.");
+        return new RecordedCalls(mixed ? plan.with(plan.origin(), List.of(versions)) : plan)
+                .read(OLD)
+                .step(0, answer)
+                .read(NEW)
+                .probed(0, 0, SERVES);
+    }
+
+    private static CellState first(RecordedCalls calls) {
+        return calls.run().cells().at(0, 0).state();
+    }
+
+    @Test
+    void withMixedVersionsAnErrorCastsDoubtOnAMountThatAnswers() {
+        Answer error = new Answer.Failed(500, "cannot reach the HSM", List.of());
+        CellState verified = new CellState.Verified(NEW);
+
+        assertInstanceOf(CellState.Unknown.class, first(reloadOfOneNode(true, error)));
+        assertInstanceOf(CellState.Unknown.class, first(reloadOfOneNode(true, RecordedCalls.LOST)));
+        assertEquals(verified, first(reloadOfOneNode(true, RecordedCalls.DONE)));
+        assertEquals(verified, first(reloadOfOneNode(false, error)));
+        assertEquals(verified, stored(reloadOfOneNode(true, error)));
     }
 
     @ParameterizedTest
