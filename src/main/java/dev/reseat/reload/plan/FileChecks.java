@@ -21,6 +21,7 @@ import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.MountState;
+import dev.reseat.vault.snapshot.OtherNames;
 import dev.reseat.vault.snapshot.SharedFiles;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -111,6 +112,7 @@ public final class FileChecks {
     /// @param rehearsed true if the new builds have just started on all nodes
     void add(boolean rehearsed) {
         Set<String> mentioned = new HashSet<>();
+        Set<String> stopped = new HashSet<>();
         started.forEach((row, starts) -> {
             replaced(row, starts);
             List<String> lacking = rehearsed ? List.of() : nodes(starts, s -> replaces(row, s));
@@ -124,14 +126,31 @@ public final class FileChecks {
                                 makeSure(nodesNeedingFile(lacking), row)));
             }
             catalog.file(row)
-                    .filter(mentioned::add)
-                    .ifPresent(file ->
-                            shared(
-                                    row,
-                                    file,
-                                    rehearsed || !lacking.isEmpty() ? List.of() : starts));
+                    .ifPresent(file -> {
+                        if (excludesOtherName(row, starts) && stopped.add(file)) {
+                            found.warn(
+                                    RiskKind.FAILS,
+                                    Code.NEIGHBOR_CANNOT_START,
+                                    files.otherNames().conflict(row));
+                        } else if (!stopped.contains(file) && mentioned.add(file)) {
+                            shared(row, file, rehearsed || !lacking.isEmpty() ? List.of() : starts);
+                        }
+                    });
             joins(row, starts);
         });
+    }
+
+    /// Returns true if another plugin name needs the file. Names that have this build too can follow one by one, as in any upgrade.
+    /// But a mount that stays with a doubted build would need the file back from them.
+    private boolean excludesOtherName(Plugin row, List<Start> starts) {
+        OtherNames names = files.otherNames();
+        List<Plugin> others = names.against(row);
+        if (others.stream().anyMatch(other -> !names.registeredUnder(row, other))) {
+            return true;
+        }
+        return others.stream().anyMatch(other -> files.doubt(other).isEmpty())
+                && files.doubt(row).isPresent()
+                && starts.stream().noneMatch(start -> replaces(row, start));
     }
 
     /// Finds the doubt that counts against a plan at a node. Files change, so none forbids what follows the comparison of sums and
