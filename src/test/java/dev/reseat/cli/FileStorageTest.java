@@ -87,9 +87,26 @@ class FileStorageTest {
     }
 
     @Test
+    void aFirstRevivalCountsWithoutAnAnswer() {
+        server.reload = Reload.OUTLASTS_THE_RUN;
+        run("reload --mount billing/ --mount crm/ --pace together --yes");
+        server.withoutBackends = false;
+        assertEquals("CANNOT_SAVE", run("status --check").ends(3).text("/mounts/0/state"));
+    }
+
+    @Test
+    void aFirstReloadThatStartsNothingIsNoRevival() {
+        server.reload = Reload.STARTS_NOTHING;
+        run("reload --mount billing/ --mount crm/ --pace together --yes");
+        server.withoutBackends = false;
+        assertFalse(run("status").texts("/concerns").contains("CANNOT_SAVE"));
+    }
+
+    @Test
     void anOldNoteDoesNotHideARevivalWithoutAnAnswer() {
         reloadInASecondOutage(Reload.LOSES_ITS_ANSWER);
-        assertEquals(List.of("CANNOT_SAVE"), run("status --check").ends(3).texts("/concerns"));
+        assertEquals(
+                List.of("CANNOT_SAVE", "UNREAD"), run("status --check").ends(3).texts("/concerns"));
 
         server.reload = Reload.WORKS;
         run(RELOAD).ends(0);
