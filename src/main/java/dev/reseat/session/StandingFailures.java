@@ -88,7 +88,8 @@ final class StandingFailures {
                                     + e.getMessage(),
                             known.unreadNote(),
                             List.of(),
-                            known.writing());
+                            known.writing(),
+                            known.running());
             return;
         }
         new UnsavedRecall(memory, connection).recallAwaitingRestart();
@@ -127,7 +128,8 @@ final class StandingFailures {
                         memory.unreadSince(clock.instant().minus(FailedReload.RECENT)),
                         memory.unreadSince(Instant.MIN),
                         probes.complete(starts.of(snapshot), snapshot),
-                        memory.writing());
+                        memory.writing(),
+                        memory.running());
     }
 
     private Change change(FailedReload failure) {

@@ -619,6 +619,38 @@ class StandingFailuresTest {
         assertEquals("crm/", rig.plan(BILLING, "crm/").mounts().getFirst().path().value());
     }
 
+    private boolean unread() {
+        return new Health(rig.session().read()).concerns().contains(Health.Concern.UNREAD);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLostAnswerFailsTheCheckUntilAGoodReloadOrForADay(boolean reloads)
+            throws JournalException {
+        rig.record(
+                rig.plan(BILLING),
+                r -> r.sent(0).answered(0, RecordedCalls.LOST).seen(0, 0, NEW).closed());
+        rig.runs(BILLING, NEW);
+        rig.pass(Duration.ofHours(23));
+        assertTrue(unread());
+
+        if (reloads) {
+            rig.succeeds(rig.plan(BILLING), NEW);
+        } else {
+            rig.pass(Duration.ofHours(25));
+        }
+        assertFalse(unread());
+    }
+
+    @Test
+    void aReloadThatStillWaitsForItsAnswerPassesTheCheck() throws JournalException {
+        rig.record(rig.plan(BILLING), r -> r.sent(0));
+        rig.runs(BILLING, NEW);
+
+        assertEquals(1, rig.session().read().lostAnswers().count());
+        assertFalse(unread());
+    }
+
     @Test
     void behindAnAgentThePlanWarnsAndItsGivingUpIsASuspectedFailure() throws JournalException {
         rig.cluster.putBehindAgent();

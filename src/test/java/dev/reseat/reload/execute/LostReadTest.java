@@ -244,7 +244,7 @@ class LostReadTest {
     }
 
     @Test
-    void aDeniedReadEndsNoFailureThatOnlyThisReadHasShown() throws Exception {
+    void aDeniedReadEndsNoFailureOfItsOwnBuild() throws Exception {
         breakRead();
         ReloadRun repair = run(global(3), all(DENIED), all(DENIED));
 
@@ -273,12 +273,14 @@ class LostReadTest {
     }
 
     @Test
-    void aDeniedReadEndsTheFailureOfAMountThatWasDown() throws Exception {
+    void onlyATokenThatMayDoTheReadEndsTheFailureOfAMountThatWasDown() throws Exception {
         takeDown();
 
-        ReloadRun repair = run(global(1), all(DENIED), all(DENIED), LostReadTest::downAtFirst);
+        ReloadRun denied = run(global(1), all(DENIED), all(DENIED), LostReadTest::downAtFirst);
+        assertEquals(Ledger.of(runs.getFirst()).open(), Ledger.of(runs.getFirst(), denied).open());
 
-        assertEquals(List.of(), Ledger.of(runs.getFirst(), repair).open());
+        ReloadRun allowed = run(global(1), all(WORKS), all(WORKS));
+        assertEquals(List.of(), Ledger.of(runs.getFirst(), denied, allowed).open());
     }
 
     @Test
