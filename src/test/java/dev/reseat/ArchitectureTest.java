@@ -255,7 +255,7 @@ class ArchitectureTest {
                         .should()
                         .accessTargetWhere(
                                 target(owner(assignableTo(Runs.class)))
-                                        .and(target(nameMatching("start|rehearse"))))
+                                        .and(target(nameMatching("start|rehearse|tryFirst"))))
                         .because("a change needs an approval"));
         holds(
                 noClasses()

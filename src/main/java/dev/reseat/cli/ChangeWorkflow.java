@@ -263,7 +263,7 @@ final class ChangeWorkflow {
                     .ifPresent(move -> new OtherPlan(call, options, rehearse, now).print(move));
         }
         review(plan);
-        boolean rehearses = rehearse ? rehearsable(plan) : session.wantsRehearsal(plan);
+        boolean rehearses = rehearse && rehearsable(plan);
         Optional<HistoryCheck> unclear = session.rehearsalCannotBegin(plan);
         if (rehearses && unclear.isPresent()) {
             skipRehearsal(unclear.get());
@@ -300,19 +300,35 @@ final class ChangeWorkflow {
                             options.yes ? approval.unreviewed() : approval,
                             secrets,
                             progress::add,
+                            this::beginTrial,
                             call.signals()::beginChange)) {
                         case Refusal refusal -> {
                             boolean newRisk = refusal.code() == Refusal.Code.RISK_NOT_ACCEPTED;
-                            throw refused(refusal, newRisk ? session.plan(choice) : plan);
+                            ReloadPlan refused = newRisk ? session.plan(choice) : plan;
+                            throw refused(refusal, session.despiteTrial(refused).orElse(refused));
                         }
                         case StartResult.Begun started -> started;
                     };
             call.signals().follow(begun);
+            PlanText.rehearsed(
+                    begun.progress().run().plan().checks().stream()
+                            .filter(c -> c.code() == Check.Code.TRIAL_OPEN)
+                            .filter(c -> !approval.plan().checks().contains(c))
+                            .toList(),
+                    out);
             events = progress.follow(begun);
         } finally {
             suspendable.run();
         }
         return new Ended(begun.progress(), events);
+    }
+
+    private boolean beginTrial() {
+        boolean wanted = call.signals().beginChange();
+        if (wanted) {
+            out.say("Trying the build first…");
+        }
+        return wanted;
     }
 
     /// Prints the steps after the failed run that a blocked plan was to repair, so that `--accept` isn't the only advice.

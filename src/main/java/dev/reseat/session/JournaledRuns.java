@@ -18,6 +18,7 @@ import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.journal.ReportFormat;
 import dev.reseat.reload.journal.TouchedItem;
 import dev.reseat.reload.plan.PluginChange;
+import dev.reseat.reload.rehearsal.FirstTrial;
 import dev.reseat.reload.rehearsal.ProgramRow;
 import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.reload.rehearsal.RehearsalResult;
@@ -38,6 +39,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -47,6 +49,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Runs plans for all sessions and records them. Opens the journal on first use, so that it doesn't delay the window.
 public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
+    private static final Duration REHEARSAL_ENDS = Duration.ofSeconds(20);
+
     private static final System.Logger LOG = System.getLogger(JournaledRuns.class.getName());
 
     /// After this time, the server has dropped the reports on a reload.
@@ -197,6 +201,30 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
         }
         Predicate<PluginChange> hasVariables = change -> hasVariables(plan.origin().site(), change);
         return withRehearsal(on, r -> r.run(plan, hasVariables, publish));
+    }
+
+    @Override
+    public RehearsalResult tryFirst(Connection on, ReloadPlan plan, FirstTrial trial) {
+        if (!awaitRehearsal()) {
+            return new RehearsalResult(
+                    List.of(),
+                    "Nothing was tried first, because a rehearsal is still waiting for its server.");
+        }
+        return withRehearsal(on, r -> r.tryFirst(plan, trial));
+    }
+
+    /// Waits for the end of the last trial, which follows its result. Returns false if one of its requests stays open.
+    private boolean awaitRehearsal() {
+        try {
+            if (!rehearsing.tryAcquire(REHEARSAL_ENDS.toMillis(), TimeUnit.MILLISECONDS)) {
+                return false;
+            }
+            rehearsing.release();
+            return true;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     /// One at a time, so that no rehearsal removes the temporary mount of another. Keeps the connection open

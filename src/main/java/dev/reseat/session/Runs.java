@@ -8,6 +8,7 @@ import dev.reseat.reload.advice.Ledger;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.plan.PluginChange;
+import dev.reseat.reload.rehearsal.FirstTrial;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
@@ -61,6 +62,9 @@ public interface Runs {
     ///
     /// @return no trials if the token may not ask
     RehearsalResult askNodes(Connection on, ReloadPlan plan, List<PluginChange> builds);
+
+    /// Tries one build before its plan changes anything.
+    RehearsalResult tryFirst(Connection on, ReloadPlan plan, FirstTrial trial);
 
     /// Tries the plan's new plugin versions on every node, without touching its mounts.
     RehearsalResult rehearse(Connection on, ReloadPlan plan, Consumer<RehearsalResult> publish);

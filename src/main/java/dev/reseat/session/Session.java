@@ -28,7 +28,8 @@ import dev.reseat.reload.plan.Planner;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.plan.RehearsalLimits;
 import dev.reseat.reload.plan.StrandedMounts;
-import dev.reseat.reload.plan.WayBackChecks;
+import dev.reseat.reload.rehearsal.FirstTrial;
+import dev.reseat.reload.rehearsal.FirstTrialText;
 import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
@@ -50,6 +51,7 @@ import dev.reseat.vault.traits.ServerTraits;
 import dev.reseat.wave.Wave;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -83,8 +85,12 @@ public final class Session {
     /// The runs that the user has checked again, with that check. The journal of an ended run takes none.
     private final Map<RunId, ReloadRun> checked = new ConcurrentHashMap<>();
 
+    private volatile Optional<FailedTrial> failedTrial = Optional.empty();
     private volatile boolean left;
     private volatile DueMounts due = new DueMounts(Set.of(), List.of());
+
+    /// The failures for which the newest plan was refused. They change no later plan, so that the same one works after the cure.
+    private record FailedTrial(RehearsedVersions.Subject subject, List<Check> checks) {}
 
     /// The mounts that this session has chosen because they are due.
     private record DueMounts(Set<MountPath> paths, List<HistoryCheck> historyChecks) {}
@@ -278,8 +284,27 @@ public final class Session {
         boolean ofDue = plan.mounts().stream().anyMatch(m -> chosen.paths().contains(m.path()));
         return Stream.concat(
                         ofDue ? chosen.historyChecks().stream() : Stream.empty(),
-                        shared.starts().historyCheck(plan).stream())
+                        sumsToCompare(plan).or(() -> shared.starts().historyCheck(plan)).stream())
                 .toList();
+    }
+
+    /// Returns the history check that the user accepts by saying that each node has the right file. Asks nobody.
+    public Optional<HistoryCheck> sumsToCompare(ReloadPlan plan) {
+        return Optional.ofNullable(newest).flatMap(now -> TrialRule.sumsToCompare(now, plan));
+    }
+
+    /// Returns the plan with the failures that its newest trial has found, for a user who goes on anyway. Empty if there are none.
+    public Optional<ReloadPlan> despiteTrial(ReloadPlan plan) {
+        return failedTrial
+                .filter(failed -> failed.subject().equals(RehearsedVersions.Subject.of(plan)))
+                .filter(_ -> plan.says(Check.Code.TRIED_FIRST))
+                .map(failed -> TrialRule.instead(plan, failed.checks()));
+    }
+
+    /// Returns true if a newer plan is the reviewed one, which may have the failures of its trial.
+    public boolean isReviewed(ReloadPlan newer, ReloadPlan reviewed) {
+        return newer.doesTheSameAs(reviewed)
+                || despiteTrial(newer).filter(reviewed::doesTheSameAs).isPresent();
     }
 
     /// Makes sure that the newest snapshot lists every node that runs, before a caller chooses nodes from it. After a failover,
@@ -392,7 +417,7 @@ public final class Session {
                                 connection.cluster().tunnel().orElse(null),
                                 connection.identity().id()));
         return connection.unmarked().isEmpty()
-                ? withAgent(plan)
+                ? new TrialRule(now.with(failures.known()), withAgent(plan)).noted()
                 : stopped(plan, Check.Code.MARKS_UNREAD, connection.unmarked());
     }
 
@@ -571,16 +596,27 @@ public final class Session {
                 .collect(Collectors.joining(" "));
     }
 
+    /// Carries out an approved plan, for a caller that needn't know when a trial begins.
+    public StartResult apply(
+            Approval approval,
+            SecretValues secrets,
+            Consumer<Progress> publish,
+            BooleanSupplier stillWanted) {
+        return apply(approval, secrets, publish, () -> true, stillWanted);
+    }
+
     /// Carries out an approved plan. First plans its choice again with what the nodes answer now, and sends only what the approval
-    /// covers. Blocks until the run has begun.
+    /// covers. Then tries the builds that [TrialRule] names. Blocks until the run has begun.
     ///
     /// @param secrets the values that the plan's requests need and no plan contains
     /// @param publish receives each change: one call per event, in order, possibly before this returns
+    /// @param mayTry asked before each trial, which nothing may interrupt
     /// @param stillWanted asked once, right before the run begins, because a silent node delays the checks by seconds
     public StartResult apply(
             Approval approval,
             SecretValues secrets,
             Consumer<Progress> publish,
+            BooleanSupplier mayTry,
             BooleanSupplier stillWanted) {
         Optional<Refusal> early =
                 approval.reviewed() ? objection(approval) : objectionToRehearsal(approval);
@@ -589,12 +625,29 @@ public final class Session {
         }
 
         ReloadPlan now = plan(approval.plan().choice());
-        if (approval.reviewed() && !now.doesTheSameAs(approval.plan())) {
+        if (approval.reviewed() && !isReviewed(now, approval.plan())) {
             return new Refusal(
                     Refusal.Code.CHANGED,
                     "The cluster has changed since you reviewed the plan. Review the new one.");
         }
         ReloadPlan plan = approval.reviewed() ? approval.plan() : now;
+        if (plan.says(Check.Code.TRIED_FIRST)) {
+            Optional<Refusal> untried = objection(approval.on(plan));
+            if (untried.isPresent()) {
+                return untried.get();
+            }
+            List<Check> found = tryFirst(approval.on(plan), mayTry);
+            List<Check> failures = found.stream().filter(Check::fails).toList();
+            failedTrial = Optional.empty();
+            if (!failures.isEmpty()) {
+                failedTrial =
+                        Optional.of(new FailedTrial(RehearsedVersions.Subject.of(plan), found));
+                return new Refusal(
+                        Refusal.Code.RISK_NOT_ACCEPTED,
+                        found.stream().map(Check::text).collect(Collectors.joining(" ")));
+            }
+            plan = TrialRule.adding(plan, found);
+        }
         List<EarlierRun> continued = continuedBy(plan);
         // Before the last check, so that a disconnect is either seen by it or finds the run.
         shared.started().add(plan.id());
@@ -610,8 +663,24 @@ public final class Session {
         } else {
             nameConfirmation.end();
         }
+        failedTrial = Optional.empty();
         ReloadPlan toRun = approval.on(plan).toRun().continuing(continued);
         return shared.runs().start(connection, toRun, secrets, publish);
+    }
+
+    /// Returns the failures of a plan's trials, and notes about all that they leave open.
+    private List<Check> tryFirst(Approval approval, BooleanSupplier mayTry) {
+        ReloadPlan plan = approval.plan();
+        List<Check> found = new ArrayList<>();
+        for (FirstTrial trial : new TrialRule(newest().with(failures.known()), plan).trials()) {
+            if (approval.accepted().contains(Check.Code.FAILS_ON_NODE)) {
+                found.add(FirstTrialText.untried(trial, "you have accepted a failure"));
+            } else if (mayTry.getAsBoolean()) {
+                RehearsalResult result = shared.runs().tryFirst(connection, plan, trial);
+                found.addAll(FirstTrialText.result(trial, result, plan.traits()));
+            }
+        }
+        return found;
     }
 
     private List<EarlierRun> continuedBy(ReloadPlan plan) {
@@ -817,12 +886,6 @@ public final class Session {
         }
         return plan.alarming()
                 && Repair.spreadBy(plan, now.with(failures.known()), _ -> false).isPresent();
-    }
-
-    /// Returns true if a plan returns to a version whose file is shared, and a rehearsal is allowed. Only that can tell
-    /// whether the file is restored.
-    public boolean wantsRehearsal(ReloadPlan plan) {
-        return rehearsalAllowed(plan) && WayBackChecks.risksWorkingMount(newest(), plan);
     }
 
     /// Returns the sentence that the user reads before confirming a rehearsal. Empty if none is needed.

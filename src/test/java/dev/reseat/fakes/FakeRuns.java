@@ -12,6 +12,7 @@ import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.execute.CheckAgain;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.plan.PluginChange;
+import dev.reseat.reload.rehearsal.FirstTrial;
 import dev.reseat.reload.rehearsal.ProgramRow;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.state.Progress;
@@ -51,6 +52,8 @@ public final class FakeRuns implements Runs {
     private Instant now = SampleCluster.READ;
     private String notRecorded = "";
     private RehearsalResult rehearsal = RehearsalResult.NONE;
+    private volatile RehearsalResult trialResult = RehearsalResult.NONE;
+    private final List<FirstTrial> tried = new CopyOnWriteArrayList<>();
     private int nodesAsked;
     private volatile Ledger memory = Ledger.of();
     private volatile List<ReloadRun> past = List.of();
@@ -224,6 +227,23 @@ public final class FakeRuns implements Runs {
             Connection on, ReloadPlan plan, Consumer<RehearsalResult> taker) {
         taker.accept(rehearsal);
         return rehearsal;
+    }
+
+    @Override
+    public RehearsalResult tryFirst(Connection on, ReloadPlan plan, FirstTrial trial) {
+        tried.add(trial);
+        return trialResult;
+    }
+
+    /// Sets the result of each trial from now on. Without one, nothing speaks against a build.
+    public FakeRuns trying(RehearsalResult result) {
+        trialResult = result;
+        return this;
+    }
+
+    /// The trials that were made before plans, in order.
+    public List<FirstTrial> tried() {
+        return List.copyOf(tried);
     }
 
     /// Sets the result of the next rehearsal.

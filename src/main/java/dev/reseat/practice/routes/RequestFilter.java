@@ -56,7 +56,7 @@ public final class RequestFilter implements Handler {
                 && call.behaviour().has(Trait.STANDBYS_SHOW_THEIR_OWN)
                 && !node.coreRestarts()) {
             checkToken(call);
-            EnableRoutes.start(route.withParts(call));
+            node.starter().abandon(EnableRoutes.start(route.withParts(call)));
         }
         if (reloads
                 && executing.isActive()

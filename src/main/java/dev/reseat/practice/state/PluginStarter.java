@@ -94,6 +94,11 @@ public final class PluginStarter {
         return new Started(runningOf(row), process(mount, row, file, socket), error);
     }
 
+    /// Ends the process that was started for a mount which couldn't be saved. One that it has only joined goes on.
+    public void abandon(Mount unsaved) {
+        shared.values().removeIf(process -> process.starter().full().equals(unsaved.full()));
+    }
+
     public PluginFile.Trouble trouble(Mount mount, String version) {
         return node.cluster()
                 .catalog()

@@ -51,16 +51,17 @@ final class BuildTrial {
     private @Nullable PluginProgram program;
 
     /// @param nodes all nodes that run plugins; not empty
+    /// @param first the build with which the temporary mount begins
     /// @param publish receives the outcome of each node
     BuildTrial(
             Cluster cluster,
             PluginChange change,
+            PluginBuild first,
             List<PlannedNode> nodes,
             BiConsumer<PlannedNode, Outcome> publish) {
         this.cluster = cluster;
         this.change = change;
-        // Only standbys restart when a new mount doesn't start. The active node just refuses it.
-        this.first = cluster.traits().othersRunPlugins() ? change.from() : change.to();
+        this.first = first;
         this.publish = publish;
         this.active = PlannedNode.activeOf(nodes);
         this.reached = new ArrayList<>(nodes);

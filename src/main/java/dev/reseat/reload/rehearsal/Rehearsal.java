@@ -13,18 +13,23 @@ import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
 import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
+import dev.reseat.reload.rehearsal.TrialText.Kind;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.traits.ServerTraits;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Finds out whether new builds of plugins start on every node, while the live mounts go on. Blocks.
 public final class Rehearsal {
@@ -86,19 +91,44 @@ public final class Rehearsal {
             ReloadPlan plan,
             Predicate<PluginChange> hasVariables,
             Consumer<RehearsalResult> publish) {
+        return run(plan, PluginChange.of(plan), Kind.REHEARSAL, hasVariables, publish);
+    }
+
+    /// Tries a build before its plan changes anything. Fails only for causes that the reload would meet too.
+    public RehearsalResult tryFirst(ReloadPlan plan, FirstTrial trial) {
+        return trial.rehearses()
+                ? run(plan, List.of(trial.change()), Kind.FIRST_TRIAL, _ -> true, _ -> {})
+                : askStandbys(plan, trial);
+    }
+
+    private RehearsalResult run(
+            ReloadPlan plan,
+            List<PluginChange> changes,
+            Kind kind,
+            Predicate<PluginChange> hasVariables,
+            Consumer<RehearsalResult> publish) {
         Part<List<Node>> read = cluster.readNodes();
-        List<Node> listed = whole(read);
+        // A stopped standby keeps no trial from the only node that runs.
+        List<Node> listed =
+                whole(read).stream()
+                        .filter(node -> kind == Kind.REHEARSAL || !node.absent())
+                        .toList();
         Optional<String> obstacle =
                 RehearsalLimits.unlistedNodes(read)
                         .or(() -> RehearsalLimits.unreadableNodes(cluster.traits(), listed));
         if (obstacle.isPresent()) {
             return result.leaving("Nothing was tried, because " + obstacle.get() + ".");
         }
+
         List<PlannedNode> nodes = nodes(listed);
+        if (kind == Kind.FIRST_TRIAL && nodes.size() > 1) {
+            return result.leaving("Nothing was tried, because a standby runs plugins by now.");
+        }
         if (nodes.isEmpty()) {
             return result.leaving("Nothing was tried, because Reseat finds no active node.");
         }
-        List<PluginChange> changes = PluginChange.of(plan);
+        // Only standbys restart when a new mount doesn't start. The active node just refuses it.
+        boolean alone = kind == Kind.FIRST_TRIAL || !cluster.traits().othersRunPlugins();
         for (PluginChange change : changes) {
             nodes.forEach(n -> result = result.with(new Trial(change, n, new Awaited())));
         }
@@ -106,20 +136,22 @@ public final class Rehearsal {
         for (PluginChange change : changes) {
             BiConsumer<PlannedNode, Outcome> report =
                     (node, outcome) -> {
-                        Outcome fair = allowForVariables(outcome, change, hasVariables);
+                        Outcome fair = allowForVariables(outcome, change, kind, hasVariables);
                         result = result.with(new Trial(change, node, fair));
                         publish.accept(result);
                     };
-            BuildTrial trial = new BuildTrial(cluster, change, nodes, report);
+            BuildTrial trial =
+                    new BuildTrial(
+                            cluster, change, alone ? change.to() : change.from(), nodes, report);
             Optional<String> cannotBegin =
-                    RehearsalLimits.cannotBegin(change, plan)
+                    (alone ? Optional.<String>empty() : RehearsalLimits.cannotBegin(change, plan))
                             .or(() ->
                                     RehearsalLimits.limitedToken(
                                             plan, listed, cluster.readToken()));
             if (cannotBegin.isPresent()) {
                 trial.endAll(cannotBegin.get());
             } else if (trial.prepare()) {
-                tryOn(plan, change, trial, nodes);
+                tryOn(plan, change, trial, nodes, kind);
             }
         }
         publish.accept(result);
@@ -128,29 +160,35 @@ public final class Rehearsal {
 
     /// A failed start says nothing about a build that needs environment variables, unless its file is at fault.
     private static Outcome allowForVariables(
-            Outcome outcome, PluginChange change, Predicate<PluginChange> hasVariables) {
+            Outcome outcome, PluginChange change, Kind kind, Predicate<PluginChange> hasVariables) {
         if (outcome instanceof WouldFail(String words)
-                && !TrialText.aboutFile(words)
+                && !(kind == Kind.REHEARSAL
+                        ? TrialText.aboutFile(words)
+                        : TrialText.faultOfFile(words))
                 && hasVariables.test(change)) {
             return CannotTell.WITHOUT_VARIABLES;
         }
         return outcome;
     }
 
-    private TemporaryMount mount(PluginChange change, BuildTrial trial) {
+    private TemporaryMount mount(String name, PluginChange change, String firstVersion) {
         return new TemporaryMount(
-                TemporaryMount.newName(),
+                name,
                 address,
                 TemporaryMount.nameOf(cluster),
                 cluster.namespace(),
                 change.type(),
-                trial.firstVersion(),
+                firstVersion,
                 change.to().version());
     }
 
     private void tryOn(
-            ReloadPlan plan, PluginChange change, BuildTrial trial, List<PlannedNode> nodes) {
-        TemporaryMount mount = mount(change, trial);
+            ReloadPlan plan,
+            PluginChange change,
+            BuildTrial trial,
+            List<PlannedNode> nodes,
+            Kind kind) {
+        TemporaryMount mount = mount(TemporaryMount.newName(), change, trial.firstVersion());
         try {
             mounts.add(mount);
         } catch (IOException e) {
@@ -174,11 +212,98 @@ public final class Rehearsal {
                 log.tried(t.node(), t.outcome());
                 result = result.with(new Trial(change, t.node(), t.outcome(), log.run()));
             }
-            log.end(TrialText.verdict(change, trials, cluster.traits(), left));
+            log.end(TrialText.verdict(change, trials, cluster.traits(), kind, left));
         } catch (JournalException e) {
             mounts.remove(mount);
             LOG.log(System.Logger.Level.WARNING, "a rehearsal could not be recorded", e);
             trial.endAll("Reseat can’t record what it would change on the server");
+        }
+    }
+
+    private RehearsalResult askStandbys(ReloadPlan plan, FirstTrial trial) {
+        PluginChange change = trial.change();
+        TemporaryMount mount =
+                mount(TemporaryMount.newQuestionName(), change, change.to().version());
+        StandbyQuestion question = new StandbyQuestion(cluster, trial, mount);
+        List<PlannedNode> standbys = question.findRedirecting();
+        if (!standbys.isEmpty()) {
+            try {
+                mounts.add(mount);
+                ask(plan, question, mount, standbys);
+            } catch (IOException | JournalException e) {
+                mounts.remove(mount);
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "a question to standbys could not be recorded",
+                        e);
+            }
+        }
+        return new RehearsalResult(question.trials(), result.left());
+    }
+
+    private void ask(
+            ReloadPlan plan,
+            StandbyQuestion question,
+            TemporaryMount mount,
+            List<PlannedNode> standbys)
+            throws JournalException {
+        List<PlannedNode> nodes = withActive(plan.nodes());
+        PluginChange change = question.change();
+        try (RehearsalLog log = new RehearsalLog(records, clock, plan, change, mount, nodes)) {
+            Map<PlannedNode, Answer> answers = question.ask(standbys);
+            answers.forEach((standby, answer) ->
+                    log.requested(standby.asked(), question.request(), answer));
+            if (answers.values().stream().anyMatch(StandbyQuestion::mayHaveSaved)) {
+                removeSaved(mount, answers, log);
+            } else {
+                mounts.remove(mount);
+            }
+            question.trials().forEach(t -> log.tried(t.node(), t.outcome()));
+            log.end(
+                    TrialText.verdict(
+                            change,
+                            question.trials(),
+                            cluster.traits(),
+                            Kind.FIRST_TRIAL,
+                            result.left()));
+        }
+    }
+
+    /// A record needs the active node, which a plan for some standbys lacks.
+    private List<PlannedNode> withActive(List<PlannedNode> planned) {
+        if (planned.stream().anyMatch(node -> node.role() == NodeRole.ACTIVE)) {
+            return planned;
+        }
+        Stream<PlannedNode> active =
+                whole(cluster.readNodes()).stream().filter(Node::active).map(PlannedNode::of);
+        return Stream.concat(active, planned.stream()).toList();
+    }
+
+    /// Removes the mount that a question has made, usually because its standby has just become active.
+    private void removeSaved(
+            TemporaryMount mount, Map<PlannedNode, Answer> answers, RehearsalLog log) {
+        List<PlannedNode> nodes = nodes(whole(cluster.readNodes()));
+        if (nodes.stream().noneMatch(node -> node.role() == NodeRole.ACTIVE)) {
+            result =
+                    result.leaving(
+                            "Reseat finds no active node, and will remove %s when it next connects."
+                                    .formatted(mount.path()));
+            return;
+        }
+        TemporaryMountRequests requests =
+                new TemporaryMountRequests(cluster, clock, mount, nodes, log::requested);
+        answers.forEach((standby, answer) -> {
+            if (requests.savedOnlyAtStandby(answer)) {
+                requests.unmountAt(standby);
+            } else if (requests.madeBy(answer)) {
+                requests.awaitStarted(nodes);
+            }
+        });
+        if (answers.values().stream().anyMatch(Answer.Lost.class::isInstance)) {
+            // That request may still make the mount, so the next connection looks again.
+            requests.remove().ifPresent(left -> result = result.leaving(left));
+        } else {
+            remove(mount, requests);
         }
     }
 

@@ -102,6 +102,10 @@ public record RehearsalResult(List<Trial> trials, String left) {
                 new CannotTell(
                         "it didn’t start without its environment variables and your mounts’ options, which a rehearsal doesn’t pass on");
 
+        static final CannotTell WITHOUT_OPTIONS =
+                new CannotTell(
+                        "it didn’t start without your mounts’ options, which a trial doesn’t pass on");
+
         public CannotTell(String why) {
             this(why, false, Optional.empty());
         }
@@ -185,18 +189,6 @@ public record RehearsalResult(List<Trial> trials, String left) {
             }
         }
         return kept.leaving((note + " " + left).strip());
-    }
-
-    /// Returns true if what this says about a file no longer counts, so that the build is untried there.
-    ///
-    /// @param known the trials that count now
-    public boolean outdatedIn(List<Trial> known) {
-        return known.stream()
-                .filter(now -> now.outcome() instanceof Awaited)
-                .anyMatch(now ->
-                        trials.stream()
-                                .anyMatch(t ->
-                                        t.blamesFile() && t.isAbout(now.change(), now.node())));
     }
 
     RehearsalResult leaving(String why) {

@@ -23,7 +23,9 @@ import java.util.stream.Collectors;
 /// A mount that exists only for a rehearsal, and the requests that make and remove it. Its plugin is registered under a name
 /// of its own, because mounts of the same plugin can share a process, and a reload of one would interrupt the others.
 ///
-/// @param name the name of both the mount and its plugin
+/// The mount of a [StandbyQuestion] has the real plugin instead, and exists only after a failover.
+///
+/// @param name the name of the mount, and of its own plugin
 /// @param address of the connection that made it
 /// @param cluster as [#nameOf]; earlier releases stored only the cluster's own name, or nothing
 /// @param first the version that it starts with
@@ -38,6 +40,16 @@ public record TemporaryMount(
         String tried) {
     private static final String ABOUT =
             "Made by Reseat to try a plugin version. Reseat removes it, at the latest when it next connects.";
+
+    private static final String QUESTION = Capabilities.REHEARSAL + "ask-";
+
+    static String newQuestionName() {
+        return QUESTION + UUID.randomUUID().toString().substring(0, 8);
+    }
+
+    boolean hasOwnPlugin() {
+        return !name.startsWith(QUESTION);
+    }
 
     static String newName() {
         return Capabilities.REHEARSAL + UUID.randomUUID().toString().substring(0, 8);
@@ -59,9 +71,9 @@ public record TemporaryMount(
         return type == PluginType.AUTH ? MountPath.auth(name) : MountPath.secret(name);
     }
 
-    /// Returns true if the mount at this path is the one that was made. Its accessor contains the name of its plugin.
+    /// Returns true if the mount at this path is the one that was made. Its accessor contains the name of its own plugin.
     boolean is(MountReading.Own seen) {
-        return seen.accessor().contains(name);
+        return !hasOwnPlugin() || seen.accessor().contains(name);
     }
 
     PlannedRequest register(String version, PluginProgram program) {
@@ -82,13 +94,17 @@ public record TemporaryMount(
     }
 
     PlannedRequest mount() {
+        return mount(name);
+    }
+
+    PlannedRequest mount(String plugin) {
         String config = first.isEmpty() ? "" : "\"plugin_version\":" + quoted(first);
         return PlannedRequests.request(
                 "POST",
                 table(),
                 namespace,
                 "{\"type\":%s,\"description\":%s,\"config\":{%s}}"
-                        .formatted(quoted(name), quoted(ABOUT), config));
+                        .formatted(quoted(plugin), quoted(ABOUT), config));
     }
 
     PlannedRequest setTo(String version) {

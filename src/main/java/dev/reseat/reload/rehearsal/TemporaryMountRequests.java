@@ -246,6 +246,9 @@ final class TemporaryMountRequests {
         if (unmade) {
             return Optional.empty();
         }
+        if (leftAtStandby.isPresent() && !mount.hasOwnPlugin()) {
+            return left("only " + leftAtStandby.get() + " has it");
+        }
         if (leftAtStandby.isPresent()) {
             // Without its plugin, the mount would be down after a failover.
             return Optional.of(
@@ -260,6 +263,9 @@ final class TemporaryMountRequests {
             }
         } else if (!(seen instanceof MountReading.NoMount || seen instanceof MountReading.Own)) {
             return left("it can’t be read");
+        }
+        if (!mount.hasOwnPlugin()) {
+            return Optional.empty();
         }
         return send(mount.deregister(mount.first()))
                 .or(() -> send(mount.deregister(mount.tried())))

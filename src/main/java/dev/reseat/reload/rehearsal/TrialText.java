@@ -58,6 +58,19 @@ public final class TrialText {
 
     private static final int QUOTED = 200;
 
+    /// Causes that only the program's own file can have. A plugin that misses a variable may speak of other files.
+    private static final Pattern PROGRAM_FILE =
+            Pattern.compile(
+                    "fork/exec|verifying checksum|validating the command path|error loading shared librar"
+                            + "|error while loading shared librar|not owned by my uid|has insecure permissions");
+
+    /// The kind of trial decides what a failure says, and what the user does after its cure.
+    enum Kind {
+        REHEARSAL,
+        /// See [FirstTrial]. It fails only for causes that a reload would meet too.
+        FIRST_TRIAL
+    }
+
     private TrialText() {}
 
     /// Returns what is known about each node of a plan, and which programs of other mounts its standbys lack.
@@ -109,7 +122,7 @@ public final class TrialText {
             List<Trial> trials = known.stream().filter(t -> t.change().startsAs(change)).toList();
             long starts = trials.stream().filter(t -> t.outcome() instanceof Starts).count();
             start &= starts == plan.nodes().size() || !changes.contains(change);
-            checks.addAll(checks(change, trials, plan.traits()));
+            checks.addAll(checks(change, trials, plan.traits(), Kind.REHEARSAL));
         }
         if (!changes.isEmpty()) {
             Rehearsal.objection(plan.traits())
@@ -134,8 +147,8 @@ public final class TrialText {
     ///
     /// @param left why something is still on the server, as a sentence; empty if nothing is
     static Verdict verdict(
-            PluginChange change, List<Trial> trials, ServerTraits traits, String left) {
-        List<Check> checks = checks(change, trials, traits);
+            PluginChange change, List<Trial> trials, ServerTraits traits, Kind kind, String left) {
+        List<Check> checks = checks(change, trials, traits, kind);
         long failed = trials.stream().filter(Trial::fails).count();
         Verdict.Word word =
                 failed == trials.size()
@@ -165,8 +178,8 @@ public final class TrialText {
     }
 
     /// Returns one check for all nodes with the same result, worst first.
-    private static List<Check> checks(
-            PluginChange change, List<Trial> trials, ServerTraits traits) {
+    static List<Check> checks(
+            PluginChange change, List<Trial> trials, ServerTraits traits, Kind kind) {
         String build = change.label();
         Map<String, List<Trial>> fails = new LinkedHashMap<>();
         Map<String, List<Trial>> unknown = new LinkedHashMap<>();
@@ -175,7 +188,7 @@ public final class TrialText {
             switch (t.outcome()) {
                 case Awaited _ -> {}
                 case Starts _ -> starts.add(t);
-                case Fails f -> add(fails, cause(f, List.of(), t, traits), t);
+                case Fails f -> add(fails, cause(f, List.of(), t, traits, kind), t);
                 case CannotTell c -> add(unknown, c.explanation(), t);
             }
         }
@@ -192,7 +205,9 @@ public final class TrialText {
                     Trial first = at.getFirst();
                     List<String> nodes = at.stream().map(t -> t.node().name()).toList();
                     Fails failure = (Fails) first.outcome();
-                    String why = others.once(failure.words(), cause(failure, nodes, first, traits));
+                    String why =
+                            others.once(
+                                    failure.words(), cause(failure, nodes, first, traits, kind));
                     String text =
                             build
                                     + " doesn’t start on "
@@ -223,8 +238,9 @@ public final class TrialText {
         return checks;
     }
 
-    private static String cause(Fails failure, List<String> nodes, Trial at, ServerTraits traits) {
-        return explained(failure.words(), traits.product(), nodes, at.node().asked())
+    private static String cause(
+            Fails failure, List<String> nodes, Trial at, ServerTraits traits, Kind kind) {
+        return explained(failure.words(), traits.product(), nodes, at.node().asked(), kind)
                 + (mayLeaveProcess(failure.words()) ? PROCESS_LEFT : "");
     }
 
@@ -256,6 +272,14 @@ public final class TrialText {
         return FILE.matcher(words).find() || PluginErrorGuide.wrongSum(words);
     }
 
+    /// Returns true if the file is at fault beyond doubt, so that a plan may be refused for it.
+    static boolean faultOfFile(String words) {
+        return PluginErrorGuide.lacksProgram(words)
+                || PluginErrorGuide.wrongSum(words)
+                || PluginErrorGuide.notPermitted(words)
+                || PROGRAM_FILE.matcher(words).find();
+    }
+
     /// Returns true if the program may have started, and failed only while it made its backend.
     private static boolean mayLeaveProcess(String words) {
         return !aboutFile(words) && !ENDED.matcher(words).find();
@@ -281,16 +305,23 @@ public final class TrialText {
     /// Explains a server's words, or quotes their beginning.
     public static String explained(
             String words, Product product, List<String> nodes, NodeAddress node) {
+        return explained(words, product, nodes, node, Kind.REHEARSAL);
+    }
+
+    private static String explained(
+            String words, Product product, List<String> nodes, NodeAddress node, Kind kind) {
         String quoted = shortened(words);
         String says = "The server says: " + quoted + (quoted.matches(".*[.!?…]") ? "" : ".");
-        String caveat = aboutFile(words) ? "" : NO_ENVIRONMENT;
+        String caveat = aboutFile(words) || kind == Kind.FIRST_TRIAL ? "" : NO_ENVIRONMENT;
         return PluginErrorGuide.explain(
                         words,
                         product,
                         nodes,
                         node,
                         Optional.empty(),
-                        PluginErrorGuide.Request.REHEARSAL)
+                        kind == Kind.REHEARSAL
+                                ? PluginErrorGuide.Request.REHEARSAL
+                                : PluginErrorGuide.Request.RELOAD)
                 .map(advice -> advice.sentences() + caveat)
                 .orElse(OtherNodes.addTo(says + caveat));
     }

@@ -29,12 +29,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A mount that works returns to a version whose file was overwritten only after a rehearsal, where the token may rehearse.
+/// The window's part in the trial before a plan, and in the way back to a version whose file was overwritten.
 @Headless
 class RehearsalFirstTest {
     private static ClusterSnapshot setBack(String newFile) {
@@ -71,17 +72,86 @@ class RehearsalFirstTest {
         return button.isVisible() && button.getStyleClass().contains("primary");
     }
 
+    private static boolean maySend(SampleWindow window) {
+        return !window.laidOut().lookup("#reload-confirm-send").isDisabled();
+    }
+
+    private static CheckBox sums(SampleWindow window) {
+        return (CheckBox) window.laidOut().lookup("#reload-confirm-sums");
+    }
+
     @Test
-    void theRehearsalIsTheOnlyWayOnUntilItHasRun() {
+    void theWayBackToASharedFileWaitsUntilTheUserHasComparedTheSums() {
         Toolkit.run(() -> {
             SampleWindow window = plan(setBack("docs").withRights(Example.known(Trials.all())));
-            assertTrue(blue(window, "#reload-rehearse"));
-            assertFalse(window.laidOut().lookup("#reload-review").isVisible());
-
-            window.runs.rehearsing(Trials.of(window.plan(), _ -> new Starts()));
-            window.press("#reload-rehearse").arrange();
             assertTrue(blue(window, "#reload-review"));
             assertFalse(blue(window, "#reload-rehearse"));
+
+            window.press("#reload-review").arrange();
+            assertFalse(maySend(window));
+            sums(window).setSelected(true);
+            window.press("#reload-confirm-send").arrange();
+
+            assertFalse(window.runs.tried().getFirst().rehearses());
+            assertEquals(1, window.runs.started().size());
+        });
+    }
+
+    @Test
+    void aGoodRehearsalAnswersThatQuestion() {
+        Toolkit.run(() -> {
+            SampleWindow window = plan(setBack("docs").withRights(Example.known(Trials.all())));
+            window.runs.rehearsing(Trials.of(window.plan(), _ -> new Starts()));
+            window.press("#reload-rehearse").arrange();
+            window.press("#reload-review").arrange();
+
+            assertTrue(maySend(window));
+        });
+    }
+
+    private static SampleWindow refusedByTrial() {
+        SampleWindow window = plan(setBack("docs-2").withRights(Example.known(Trials.all())));
+        window.runs.trying(
+                Trials.of(
+                        window.plan(),
+                        n -> n == 2 ? new WouldFail("checksums did not match") : new Starts()));
+        window.press("#reload-review").arrange();
+        assertTrue(says(window, "#reload-confirm-notes", "Reseat first asks"));
+        window.press("#reload-confirm-send").arrange();
+        assertTrue(says(window, "#reload-trial-failed", "put the registered build there"));
+        assertEquals(List.of(), window.runs.started());
+        return window;
+    }
+
+    @Test
+    void afterAFailedTrialAndItsCureTheSameBlueButtonWorks() {
+        Toolkit.run(() -> {
+            SampleWindow window = refusedByTrial();
+            // a look at the override must not leave it on
+            window.press("#reload-trial-anyway").arrange();
+            window.press("#reload-confirm-cancel").arrange();
+            assertTrue(blue(window, "#reload-review"));
+
+            window.runs.trying(Trials.of(window.plan(), _ -> new Starts()));
+            window.press("#reload-review").arrange();
+            window.press("#reload-confirm-send").arrange();
+
+            assertEquals(2, window.runs.tried().size());
+            assertFalse(window.runs.started().getFirst().fails());
+        });
+    }
+
+    @Test
+    void reloadAnywayNamesTheFailureAndOutlastsARefresh() {
+        Toolkit.run(() -> {
+            SampleWindow window = refusedByTrial();
+            window.press("#reload-trial-anyway").arrange();
+            window.show(setBack("docs-2").withRights(Example.known(Trials.all()))).arrange();
+            assertTrue(says(window, "#reload-confirm-fails", "doesn’t start on"));
+            assertFalse(blue(window, "#reload-confirm-send"));
+            window.press("#reload-confirm-send").arrange();
+
+            assertTrue(window.runs.started().getFirst().fails());
         });
     }
 
@@ -111,7 +181,7 @@ class RehearsalFirstTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aSecondWayBackNeedsARehearsalOfItsOwn(boolean rehearsedAgain) {
+    void aSecondWayBackNeedsAComparisonOfItsOwn(boolean rehearsedAgain) {
         Toolkit.run(() -> {
             SampleWindow window = plan(running(Plans.NEW, 0));
             window.runs.rehearsing(
@@ -128,8 +198,9 @@ class RehearsalFirstTest {
 
             window.show(running(Plans.OLD, 1)).show(running(Plans.NEW, 2)).arrange();
             assertFalse(window.plan().says(Check.Code.FAILS_ON_NODE));
-            assertTrue(blue(window, "#reload-rehearse"));
-            assertFalse(window.laidOut().lookup("#reload-review").isVisible());
+            window.press("#reload-review").arrange();
+            assertTrue(sums(window).isVisible());
+            assertFalse(maySend(window));
         });
     }
 
@@ -155,13 +226,13 @@ class RehearsalFirstTest {
     }
 
     @Test
-    void aFileOfItsOwnOrATokenThatMayNotRehearseNeedsNone() {
+    void aFileOfItsOwnNeedsNoComparison() {
         Toolkit.run(() -> {
-            assertTrue(
-                    blue(
-                            plan(setBack("docs-2").withRights(Example.known(Trials.all()))),
-                            "#reload-review"));
-            assertTrue(blue(plan(setBack("docs")), "#reload-review"));
+            SampleWindow window = plan(setBack("docs-2").withRights(Example.known(Trials.all())));
+            window.press("#reload-review").arrange();
+
+            assertFalse(sums(window).isVisible());
+            assertTrue(maySend(window));
         });
     }
 

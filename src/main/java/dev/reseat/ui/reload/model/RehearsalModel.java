@@ -140,16 +140,6 @@ public final class RehearsalModel {
                 risk());
     }
 
-    public boolean comesFirst(ReloadPlan plan) {
-        Known known = known(plan);
-        return known.rehearsed()
-                        .filter(r -> r.running() || !r.result().outdatedIn(known.trials()))
-                        .isEmpty()
-                && session.get()
-                        .filter(s -> s.mayRehearse(plan) && s.wantsRehearsal(plan))
-                        .isPresent();
-    }
-
     /// Returns why a rehearsal isn't offered although server and token allow it, as a sentence.
     public Optional<String> cannotBegin(ReloadPlan plan) {
         return session.get().flatMap(s -> s.rehearsalCannotBegin(plan)).map(HistoryCheck::text);

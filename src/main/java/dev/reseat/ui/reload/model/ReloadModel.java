@@ -77,6 +77,7 @@ public final class ReloadModel {
     private final ReadOnlyBooleanWrapper logs = new ReadOnlyBooleanWrapper();
     private final TextStore remembered;
     private final BooleanProperty unseenAccepted = new SimpleBooleanProperty();
+    private final BooleanProperty sumsCompared = new SimpleBooleanProperty();
     private final StringProperty note = new SimpleStringProperty("");
     private Optional<PlanInput.Planned> offered = Optional.empty();
     private Optional<ReloadPlan> elsewhere = Optional.empty();
@@ -178,7 +179,7 @@ public final class ReloadModel {
                 state.set(new ReloadState.Planning(plan, same ? trouble : ""));
             }
             case ReloadState.Confirming c -> {
-                if (!c.plan().doesTheSameAs(plan)) {
+                if (session.get().filter(on -> on.isReviewed(plan, c.plan())).isEmpty()) {
                     held.set(false);
                     state.set(new ReloadState.Confirming(c.plan(), Optional.of(plan)));
                 } else if (held.get()) {
@@ -219,11 +220,28 @@ public final class ReloadModel {
 
     /// Opens the confirmation. Does nothing without a plan that can be sent, and while a rehearsal still has to clean up.
     public void review() {
-        if (state.get() instanceof ReloadState.Planning p
-                && p.plan().sendable()
-                && !rehearsal.running()) {
+        if (state.get() instanceof ReloadState.Planning p) {
+            review(p.plan());
+        }
+    }
+
+    private void review(ReloadPlan plan) {
+        if (plan.sendable() && !rehearsal.running()) {
             unseenAccepted.set(false);
-            state.set(new ReloadState.Confirming(p.plan(), Optional.empty()));
+            sumsCompared.set(false);
+            state.set(new ReloadState.Confirming(plan, Optional.empty()));
+        }
+    }
+
+    /// Returns the plan with the failures of its trial, if those have refused it. Empty otherwise.
+    public Optional<ReloadPlan> despiteTrial(ReloadPlan plan) {
+        return session.get().flatMap(on -> on.despiteTrial(plan));
+    }
+
+    /// Opens the confirmation of the shown plan, with the failures of its trial as a risk to accept.
+    public void reviewDespiteTrial() {
+        if (state.get() instanceof ReloadState.Planning p) {
+            despiteTrial(p.plan()).ifPresent(this::review);
         }
     }
 
@@ -231,16 +249,23 @@ public final class ReloadModel {
     public void cancel() {
         if (state.get() instanceof ReloadState.Confirming c) {
             held.set(false);
-            state.set(new ReloadState.Planning(c.newer().orElse(c.plan()), ""));
+            state.set(new ReloadState.Planning(c.newer().orElse(planned(c.plan())), ""));
         } else if (state.get() instanceof ReloadState.Starting s
                 && feed.filter(RunFeed::withdraw).isPresent()) {
-            state.set(new ReloadState.Planning(s.plan(), ""));
+            state.set(new ReloadState.Planning(planned(s.plan()), ""));
             plan();
         }
     }
 
+    /// Returns a confirmed plan as it was planned, without the failures of its trial.
+    private ReloadPlan planned(ReloadPlan confirmed) {
+        return offered.map(PlanInput.Planned::plan)
+                .filter(plan -> despiteTrial(plan).filter(confirmed::doesTheSameAs).isPresent())
+                .orElse(confirmed);
+    }
+
     /// Returns true if the typed text allows sending. Production connections require their name; others accept anything. Changes
-    /// only with [#stateProperty()], [#heldProperty()] and [#unseenAcceptedProperty()].
+    /// only with [#stateProperty()], [#heldProperty()], [#unseenAcceptedProperty()] and [#sumsComparedProperty()].
     public boolean confirmedBy(String typed) {
         return state.get() instanceof ReloadState.Confirming c
                 && c.newer().isEmpty()
@@ -261,14 +286,17 @@ public final class ReloadModel {
     }
 
     /// Builds the approval. The user accepts unseen nodes with a check box, and a known failure with the button that names
-    /// it. An unclear rehearsal is accepted, because the panel shows its result.
+    /// it. An unclear rehearsal is accepted, because the panel shows its result, unless the user has to compare sums.
     private Approval approval(ReloadPlan plan, String typed) {
         List<Check.Code> accepted =
                 Approval.risks(plan).stream().filter(Check::fails).map(Check::code).toList();
         return Approval.of(plan)
                 .accepting(accepted)
                 .accepting(unseenAccepted.get() ? List.of(Check.Code.UNSEEN_NODES) : List.of())
-                .despite(Set.of(HistoryCheck.Code.REHEARSAL_UNCLEAR))
+                .despite(
+                        sumsCompared.get() || !asksForSums(plan)
+                                ? Set.of(HistoryCheck.Code.REHEARSAL_UNCLEAR)
+                                : Set.of())
                 .named(typed)
                 .noted(note.get());
     }
@@ -288,6 +316,16 @@ public final class ReloadModel {
     /// True if the user accepts that the confirmed plan reaches nodes that can't be seen. Each confirmation asks anew.
     public BooleanProperty unseenAcceptedProperty() {
         return unseenAccepted;
+    }
+
+    /// Returns true if the user has to say that each node has the right file.
+    public boolean asksForSums(ReloadPlan plan) {
+        return session.get().flatMap(on -> on.sumsToCompare(plan)).isPresent();
+    }
+
+    /// True if the user has said so. Each confirmation asks anew.
+    public BooleanProperty sumsComparedProperty() {
+        return sumsCompared;
     }
 
     /// True if reloads on this connection read the nodes' logs.
@@ -330,7 +368,11 @@ public final class ReloadModel {
                 SecretValues.NONE,
                 why -> {
                     refusal = Optional.of(why);
-                    state.set(new ReloadState.Planning(plan, why.why()));
+                    // The failures of a trial have their own card.
+                    boolean tried =
+                            why.code() == Refusal.Code.RISK_NOT_ACCEPTED
+                                    && despiteTrial(plan).isPresent();
+                    state.set(new ReloadState.Planning(planned(plan), tried ? "" : why.why()));
                     // the nodes may have reported something new
                     plan();
                 });

@@ -64,7 +64,11 @@ public final class RunFeed {
         try {
             StartResult started =
                     session.apply(
-                            approval, secrets, progress -> latest.ask(add(progress)), this::decide);
+                            approval,
+                            secrets,
+                            progress -> latest.ask(add(progress)),
+                            () -> !decided.get(),
+                            this::decide);
             if (started instanceof StartResult.Begun begun) {
                 handle.complete(begun);
             }

@@ -46,6 +46,7 @@ public final class ConfirmView extends Overlay {
     private final NameField guard = new NameField("reload-confirm-name");
     private final TextField typed = guard.input();
     private final CheckBox unseen = new CheckBox();
+    private final CheckBox sums = new CheckBox(Messages.text("reload.confirm.sums"));
     private final Button cancel;
     private final Button send;
     private boolean harmless = true;
@@ -83,6 +84,10 @@ public final class ConfirmView extends Overlay {
         unseen.setWrapText(true);
         unseen.selectedProperty().bindBidirectional(model.unseenAcceptedProperty());
         model.unseenAcceptedProperty().addListener((_, _, _) -> allow());
+        sums.setId("reload-confirm-sums");
+        sums.setWrapText(true);
+        sums.selectedProperty().bindBidirectional(model.sumsComparedProperty());
+        model.sumsComparedProperty().addListener((_, _, _) -> allow());
         GridPane fields = new GridPane(14, 10);
         fields.addColumn(0, noted, guard);
         for (VBox field : List.of(noted, guard)) {
@@ -95,7 +100,7 @@ public final class ConfirmView extends Overlay {
                     boolean wide = width.doubleValue() > WIDE * send.getFont().getSize();
                     GridPane.setConstraints(guard, wide ? 1 : 0, wide ? 0 : 1);
                 });
-        ask(new VBox(heading(title, environment), scroll, unseen, fields, buttons));
+        ask(new VBox(heading(title, environment), scroll, unseen, sums, fields, buttons));
         model.stateProperty().subscribe((ReloadState now) -> show(now));
     }
 
@@ -152,6 +157,7 @@ public final class ConfirmView extends Overlay {
         PanelWidgets.shorten(unseen, PlanSummary.unseen(plan), names);
         mustAccept = !plan.unseenNodeChecks().isEmpty();
         Visibility.show(unseen, mustAccept || plan.reporting().required());
+        Visibility.show(sums, model.asksForSums(plan));
         guard.askFor(connection.filter(_ -> model.needsName(plan)));
         action = harmless ? PlanSummary.brief(plan) : Messages.text("reload.action.anyway");
         PanelWidgets.emphasize(send, harmless ? "primary" : "danger-button");
@@ -162,6 +168,9 @@ public final class ConfirmView extends Overlay {
     public Node first() {
         if (mustAccept) {
             return unseen;
+        }
+        if (sums.isVisible()) {
+            return sums;
         }
         if (guard.isVisible()) {
             return typed;

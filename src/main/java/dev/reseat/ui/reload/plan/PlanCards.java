@@ -145,6 +145,18 @@ public final class PlanCards {
                 .with(TextLine.plain(Messages.text("reload.denied")));
     }
 
+    /// Returns the failures for which a trial has refused a plan, with the button that overrides them.
+    ///
+    /// @param tried the plan with those failures
+    static Card failedTrial(ReloadPlan tried, Runnable anyway) {
+        List<Check> failures =
+                tried.checks().stream().filter(c -> c.code() == Check.Code.FAILS_ON_NODE).toList();
+        String label = Messages.text("reload.review", Messages.text("reload.action.anyway"));
+        return Card.framed("reload-trial-failed", Tone.DANGER, Messages.text("reload.trial.failed"))
+                .with(lines(failures, c -> TextLine.plain(c.text())))
+                .with(Action.plain("reload-trial-anyway", label, anyway));
+    }
+
     /// @param trouble why the run couldn't start
     static Card notStarted(String trouble) {
         return Card.framed("reload-not-started", Tone.DANGER, Messages.text("reload.notStarted"))
@@ -274,7 +286,11 @@ public final class PlanCards {
     static List<Card> confirmation(ReloadPlan plan, boolean logs) {
         List<Check> standing =
                 plan.checks().stream()
-                        .filter(c -> !c.risk() && (c.lasts() || c.level() == Check.Level.WARNING))
+                        .filter(c ->
+                                !c.risk()
+                                        && (c.lasts()
+                                                || c.level() == Check.Level.WARNING
+                                                || aboutTrial(c)))
                         .toList();
         Card notes =
                 Card.section("reload-confirm-notes", "")
@@ -292,6 +308,10 @@ public final class PlanCards {
                         risks("reload-confirm-risks", plan, List.of()).stream(), Stream.of(notes))
                 .filter(c -> !c.empty())
                 .toList();
+    }
+
+    private static boolean aboutTrial(Check check) {
+        return check.code() == Check.Code.TRIED_FIRST || check.code() == Check.Code.TRIAL_OPEN;
     }
 
     /// Returns what nodes still need, however well the reload goes.

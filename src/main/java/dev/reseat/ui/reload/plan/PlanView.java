@@ -187,6 +187,9 @@ public final class PlanView extends VBox {
         if (!trouble.isEmpty()) {
             cards.add(PlanCards.notStarted(trouble));
         }
+        Optional<ReloadPlan> failedTrial = busy ? Optional.empty() : model.despiteTrial(plan);
+        failedTrial.ifPresent(
+                tried -> cards.add(PlanCards.failedTrial(tried, model::reviewDespiteTrial)));
         PlanCards.failedBefore(plan, alarming, model.failures()).ifPresent(cards::add);
         PlanCards.stops(plan).ifPresent(cards::add);
         PlanCards.harm(plan).ifPresent(cards::add);
@@ -203,7 +206,9 @@ public final class PlanView extends VBox {
         notices.show(cards, model.names());
         // The answer to a button of the footer comes into sight, unless that would move something
         // under the pointer.
-        if ((rehearsed || !trouble.isEmpty()) && !cards.equals(shownNotices) && !scroll.isHover()) {
+        if ((rehearsed || !trouble.isEmpty() || failedTrial.isPresent())
+                && !cards.equals(shownNotices)
+                && !scroll.isHover()) {
             revealNotices();
         }
         shownNotices = cards;
@@ -229,7 +234,7 @@ public final class PlanView extends VBox {
                 && rehearse.equals(getScene().getFocusOwner())) {
             notices.getChildren().getFirst().requestFocus();
         }
-        boolean untried = !busy && model.rehearsal().comesFirst(plan);
+
         boolean answering =
                 getScene() != null && TabStops.holds(question, getScene().getFocusOwner());
         boolean wasAsking = asking;
@@ -239,20 +244,21 @@ public final class PlanView extends VBox {
             requestFocus();
         }
         question.show(asked.getValue());
-        offer(button, untried);
-        Visibility.show(send, !untried);
+        offer(button);
         boolean refused = tokenRefused.getValue();
         rehearse.setDisable(refused && !busy);
         // then another step comes first
         String look =
                 refused || asking || !denied.isEmpty() || rehearsal.needsChmod() ? "" : "primary";
         PanelWidgets.emphasize(send, alarming ? "danger-button" : look);
-        PanelWidgets.shorten(
-                send,
-                busy ? Messages.text("reload.starting") : action(plan, alarming),
-                model.names());
+        PanelWidgets.shorten(send, busy ? starting(plan) : action(plan, alarming), model.names());
         send.setDisable(busy || known.busy() || refused || !plan.sendable());
         PanelWidgets.shorten(reason, reason(plan, refused, known.busy()), model.names());
+    }
+
+    private static String starting(ReloadPlan plan) {
+        return Messages.text(
+                plan.says(Check.Code.TRIED_FIRST) ? "reload.trial.running" : "reload.starting");
     }
 
     /// Says why a button is disabled or missing. Empty if none is.
@@ -284,13 +290,12 @@ public final class PlanView extends VBox {
                 model::cancel);
     }
 
-    private void offer(Optional<Action> button, boolean blue) {
+    private void offer(Optional<Action> button) {
         Visibility.show(rehearse, button.isPresent());
         button.ifPresent(b -> {
             rehearse.setText(b.text());
             PanelWidgets.emphasize(
-                    rehearse,
-                    !asking && (blue || b.kind() == Action.Kind.RECOMMENDED) ? "primary" : "");
+                    rehearse, !asking && b.kind() == Action.Kind.RECOMMENDED ? "primary" : "");
             PanelWidgets.explain(rehearse, b.about());
             rehearse.setOnAction(_ -> {
                 rehearsed = true;

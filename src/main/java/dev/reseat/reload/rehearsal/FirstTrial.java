@@ -1,0 +1,19 @@
+package dev.reseat.reload.rehearsal;
+
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.plan.PluginChange;
+import java.util.List;
+
+/// A build that is tried before a plan changes anything.
+///
+/// @param standbys the standbys to ask; empty to rehearse at the only node that runs plugins
+/// @param hasOptions true if a mount has options, which no trial passes on
+public record FirstTrial(PluginChange change, List<PlannedNode> standbys, boolean hasOptions) {
+    public FirstTrial {
+        standbys = List.copyOf(standbys);
+    }
+
+    public boolean rehearses() {
+        return standbys.isEmpty();
+    }
+}

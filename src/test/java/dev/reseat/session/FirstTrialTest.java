@@ -1,0 +1,259 @@
+package dev.reseat.session;
+
+import static dev.reseat.fakes.Example.BAO_2_6;
+import static dev.reseat.fakes.Example.BAO_2_7;
+import static dev.reseat.fakes.Example.VAULT_1_20;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.FakeCluster;
+import dev.reseat.fakes.FakeRuns;
+import dev.reseat.fakes.HandClock;
+import dev.reseat.fakes.Plans;
+import dev.reseat.fakes.Trials;
+import dev.reseat.reload.Check;
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.SecretValues;
+import dev.reseat.reload.rehearsal.FirstTrial;
+import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
+import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
+import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.signin.Environment;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Capabilities;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.traits.ServerTraits;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/// A new build is tried first wherever its failed start would take down what works, and nowhere else.
+class FirstTrialTest {
+    private static final MountPath DOCS = new MountPath("docs/");
+    private static final String NOT_EXECUTABLE = "fork/exec /plugins/docs: permission denied";
+    private static final String OWN_FILE = "docs-2";
+    private static final String SHARED_FILE = "docs";
+
+    private final FakeRuns runs = FakeRuns.willing();
+    private Session session;
+
+    private static ClusterSnapshot cluster(ServerTraits traits, PluginBuild runs, String newFile) {
+        Catalog catalog =
+                new Catalog(Plans.ROWS, List.of())
+                        .with(
+                                Map.of(
+                                        Plans.ROWS.getFirst(),
+                                        SHARED_FILE,
+                                        Plans.ROWS.getLast(),
+                                        newFile),
+                                Set.of());
+        return Example.snapshot(
+                        traits,
+                        List.of(Example.mount("docs/", "docs", runs.version(), runs)),
+                        Plans.ROWS)
+                .withCatalog(Example.known(catalog))
+                .withRights(Example.known(Trials.all()));
+    }
+
+    private static ClusterSnapshot single(ClusterSnapshot cluster) {
+        return cluster.withNodes(Example.known(List.of(Example.node("bao-0", NodeRole.ACTIVE))));
+    }
+
+    private ReloadPlan move(ClusterSnapshot cluster, PluginBuild to) {
+        session =
+                Session.open(
+                        new FakeCluster(cluster).connection(Environment.LOCAL),
+                        runs,
+                        new HandClock(Example.START),
+                        (_, _) -> Optional.empty());
+        session.see(Assessment.of(cluster));
+        ReloadScope scope =
+                cluster.traits().offersGlobal() ? ReloadScope.GLOBAL : ReloadScope.LOCAL;
+        ReloadChoice reload =
+                new ReloadChoice(new ReloadTarget.OfMounts(List.of(DOCS)), scope, Pace.CAREFUL);
+        return session.plan(Plans.moving(reload, to.version()));
+    }
+
+    private StartResult apply(Approval approval) {
+        return session.apply(approval, SecretValues.NONE, _ -> {}, () -> true);
+    }
+
+    /// Sends the move, and returns its trials.
+    private List<FirstTrial> tried(ClusterSnapshot cluster, PluginBuild to) {
+        int before = runs.tried().size();
+        ReloadPlan plan = move(cluster, to);
+        assertInstanceOf(StartResult.Begun.class, apply(Approval.of(plan)));
+        List<FirstTrial> tried = runs.tried().stream().skip(before).toList();
+        assertEquals(
+                !tried.isEmpty(), plan.says(Check.Code.TRIED_FIRST), "the plan names its trial");
+        return tried;
+    }
+
+    private static List<String> standbys(List<FirstTrial> trials) {
+        assertEquals(1, trials.size());
+        return trials.getFirst().standbys().stream().map(PlannedNode::name).toList();
+    }
+
+    private static ExternalMounts.Row row(String node, PluginBuild runs, String down) {
+        return new ExternalMounts.Row(
+                Example.address(node),
+                new MountLocation(Namespace.ROOT, DOCS),
+                "docs",
+                runs,
+                down,
+                false,
+                "",
+                runs.version(),
+                null);
+    }
+
+    @Test
+    void standbysThatCanCrashAreAskedAndNothingIsRehearsedBesideThem() {
+        assertEquals(
+                List.of("bao-1", "bao-2"),
+                standbys(tried(cluster(BAO_2_7, Plans.OLD, OWN_FILE), Plans.NEW)));
+        assertEquals(
+                List.of("bao-1", "bao-2"),
+                standbys(tried(cluster(BAO_2_7, Plans.OLD, SHARED_FILE), Plans.NEW)));
+        assertEquals(List.of(), tried(cluster(BAO_2_6, Plans.OLD, SHARED_FILE), Plans.NEW));
+    }
+
+    @Test
+    void theRestOfAHalfDoneMoveAsksOnlyTheStandbyThatHasNotMoved() {
+        ExternalMounts rows =
+                Example.external(
+                        row("bao-0", Plans.NEW, ""),
+                        row("bao-1", Plans.NEW, ""),
+                        row("bao-2", Plans.OLD, ""));
+        ClusterSnapshot half =
+                cluster(BAO_2_7, Plans.NEW, OWN_FILE).withExternal(Example.known(rows));
+
+        assertEquals(List.of("bao-2"), standbys(tried(half, Plans.NEW)));
+    }
+
+    @Test
+    void withoutSuchStandbysOnlyAMountWithoutFallbackIsRehearsed() {
+        assertTrue(
+                tried(single(cluster(BAO_2_7, Plans.OLD, OWN_FILE)), Plans.NEW)
+                        .getFirst()
+                        .rehearses());
+        assertTrue(
+                tried(cluster(VAULT_1_20, Plans.OLD, SHARED_FILE), Plans.NEW)
+                        .getFirst()
+                        .rehearses());
+        assertTrue(
+                tried(cluster(VAULT_1_20, Plans.NEW, SHARED_FILE), Plans.OLD)
+                        .getFirst()
+                        .rehearses());
+        assertEquals(List.of(), tried(cluster(VAULT_1_20, Plans.OLD, OWN_FILE), Plans.NEW));
+        assertEquals(List.of(), tried(single(cluster(BAO_2_6, Plans.OLD, OWN_FILE)), Plans.NEW));
+    }
+
+    @Test
+    void aPlainReloadAndAMountThatIsDownNeedNoTrial() {
+        ClusterSnapshot single = single(cluster(BAO_2_7, Plans.OLD, OWN_FILE));
+        ExternalMounts down = Example.external(row("bao-0", Plans.OLD, "backend is nil"));
+
+        assertEquals(List.of(), tried(cluster(BAO_2_7, Plans.OLD, OWN_FILE), Plans.OLD));
+        assertEquals(List.of(), tried(single, Plans.OLD));
+        assertEquals(List.of(), tried(single.withExternal(Example.known(down)), Plans.NEW));
+    }
+
+    private Approval failing() {
+        ReloadPlan plan = move(cluster(BAO_2_7, Plans.OLD, OWN_FILE), Plans.NEW);
+        runs.trying(
+                Trials.of(plan, node -> node == 2 ? new WouldFail(NOT_EXECUTABLE) : new Starts()));
+        return Approval.of(plan);
+    }
+
+    @Test
+    void aFailedTrialNamesNodeAndCureAndTheSameApprovalWorksAfterThat() {
+        Approval approval = failing();
+
+        Refusal refusal = assertInstanceOf(Refusal.class, apply(approval));
+        assertEquals(Refusal.Code.RISK_NOT_ACCEPTED, refusal.code());
+        assertTrue(refusal.why().contains("On bao-2: chmod 755 /plugins/docs"), refusal.why());
+        assertEquals(List.of(), runs.started());
+
+        runs.trying(Trials.of(approval.plan(), _ -> new Starts()));
+        assertInstanceOf(StartResult.Begun.class, apply(approval));
+        assertEquals(Optional.empty(), session.despiteTrial(approval.plan()));
+    }
+
+    @Test
+    void aUserWhoAcceptsTheFailureGoesOnAndTheRunKeepsIt() {
+        Approval approval = failing();
+        apply(approval);
+        Approval anyway = Approval.of(session.despiteTrial(approval.plan()).orElseThrow());
+
+        assertInstanceOf(Refusal.class, apply(anyway));
+        assertInstanceOf(
+                StartResult.Begun.class, apply(anyway.accepting(Set.of(Check.Code.FAILS_ON_NODE))));
+        assertTrue(runs.started().getFirst().fails());
+        assertEquals(1, runs.tried().size());
+    }
+
+    @Test
+    void aTrialWithoutAResultLetsThePlanGoAheadWithANote() {
+        Approval approval = failing();
+        runs.trying(Trials.of(approval.plan(), _ -> new CannotTell("it didn’t answer")));
+
+        assertInstanceOf(StartResult.Begun.class, apply(approval));
+        assertTrue(runs.started().getFirst().says(Check.Code.TRIAL_OPEN));
+    }
+
+    @Test
+    void aTokenWithoutTheRightsGoesAheadWithANote() {
+        Capabilities reloads = new Capabilities(Map.of(Capabilities.RELOAD, Set.of("update")));
+        ClusterSnapshot three =
+                cluster(BAO_2_7, Plans.OLD, OWN_FILE).withRights(Example.known(reloads));
+        for (ClusterSnapshot cluster : List.of(three, single(three))) {
+            assertEquals(List.of(), tried(cluster, Plans.NEW));
+            assertTrue(
+                    runs.started().getLast().checks().stream()
+                            .anyMatch(c -> c.code() == Check.Code.TRIAL_OPEN && !c.risk()));
+        }
+    }
+
+    @Test
+    void nothingIsTriedAfterTheUserHasCanceled() {
+        Approval approval = failing();
+        StartResult result =
+                session.apply(approval, SecretValues.NONE, _ -> {}, () -> false, () -> false);
+
+        assertEquals(Refusal.Code.WITHDRAWN, assertInstanceOf(Refusal.class, result).code());
+        assertEquals(List.of(), runs.tried());
+    }
+
+    @Test
+    void theWayBackToASharedFileAsksTheStandbysOnceTheSumsAreCompared() {
+        Approval back = Approval.of(move(cluster(BAO_2_7, Plans.NEW, SHARED_FILE), Plans.OLD));
+
+        assertInstanceOf(Refusal.class, apply(back));
+        assertEquals(List.of(), runs.tried());
+        assertInstanceOf(
+                StartResult.Begun.class,
+                apply(back.despite(Set.of(HistoryCheck.Code.REHEARSAL_UNCLEAR))));
+        assertFalse(runs.tried().getFirst().rehearses());
+        assertEquals(
+                List.of("bao-1", "bao-2"),
+                standbys(tried(cluster(BAO_2_7, Plans.NEW, OWN_FILE), Plans.OLD)));
+    }
+}
