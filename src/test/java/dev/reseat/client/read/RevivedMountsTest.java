@@ -1,6 +1,7 @@
 package dev.reseat.client.read;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,6 +9,7 @@ import dev.reseat.client.PlayedCluster;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.traits.Product;
 import dev.reseat.vault.traits.ServerVersion;
@@ -169,6 +171,50 @@ class RevivedMountsTest {
         played.server().play("GET", "/v1/sys/leader", 500, "{\"errors\":[\"internal error\"]}");
         assertEquals(expected, probe(vault, 200, HELP), "a failed request changes nothing");
         assertEquals(!ha, vault.awaitsRestart(vault.entry(), DOCS));
+    }
+
+    private void processStarted(String time) {
+        played.answer(
+                "sys/metrics",
+                "process_start_time_seconds %d\n".formatted(Instant.parse(time).getEpochSecond()));
+    }
+
+    /// A good reload has followed the revival, on a server without high availability.
+    private Cluster singleServerAfterAnotherReload() {
+        Cluster vault = afterAnEarlierSession(0);
+        played.answer("sys/leader", "{\"ha_enabled\":false}");
+        vault.recallReload(
+                new MountLocation(Namespace.ROOT, DOCS), Instant.parse("2026-12-23T15:12:00Z"));
+        return vault;
+    }
+
+    @Test
+    void theStartOfItsProcessShowsWhetherASingleServerHasRestarted() {
+        Cluster vault = singleServerAfterAnotherReload();
+        processStarted("2026-12-23T15:09:15Z");
+        assertEquals(new Probe.CannotSave(), probe(vault, 200, HELP));
+        assertFalse(vault.awaitsRestart(vault.entry(), DOCS));
+
+        played.server().play("GET", "/v1/sys/metrics", 500, "{\"errors\":[\"internal error\"]}");
+        assertEquals(new Probe.CannotSave(), probe(vault, 200, HELP), "a failed request");
+
+        processStarted("2026-12-23T15:13:00Z");
+        assertEquals(new Probe.Serves(), probe(vault, 200, HELP));
+        assertFalse(vault.awaitsRestart(vault.entry(), DOCS));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void withoutThatStartAGoodReloadStandsInForTheRestart(boolean denied) {
+        Cluster vault = singleServerAfterAnotherReload();
+        if (denied) {
+            played.deny("sys/metrics");
+        } else {
+            played.server().play("GET", "/v1/sys/metrics", 400, "prometheus is not enabled");
+        }
+
+        assertEquals(new Probe.Serves(), probe(vault, 200, HELP));
+        assertTrue(vault.awaitsRestart(vault.entry(), DOCS));
     }
 
     @Test
