@@ -308,6 +308,11 @@ public final class ScriptedCluster extends PartialCluster {
     }
 
     @Override
+    public List<ExternalMounts.Row> knownDown() {
+        return external.rows().stream().filter(row -> !row.down().isEmpty()).toList();
+    }
+
+    @Override
     public MountReading readMount(NodeAddress node, MountPath mount) {
         note("read " + name(node) + " " + mount);
         return reads.of(name(node), mount.value(), since(node, mount));

@@ -114,6 +114,27 @@ class RunnerDamageTest {
     }
 
     @Test
+    void anOlderOutageOfAnotherPluginIsNoResultAtItsNode() throws Exception {
+        ReloadPlan plan = global(1);
+        ExternalMounts.Row older =
+                new ExternalMounts.Row(Example.address("bao-2"), location("old/"), "mail", OLD)
+                        .withDown("checksums did not match");
+        ScriptedCluster cluster =
+                stage.cluster(plan)
+                        .external(Example.external(older))
+                        .probes((node, mount, since) ->
+                                !node.equals("bao-0") && (mount.equals("old/") || since != null)
+                                        ? DOWN
+                                        : SERVES);
+
+        ReloadRun run = stage.run(cluster, plan);
+
+        assertEquals(
+                List.of(new DownMount(location("old/"), "bao-1", "backend is nil")),
+                run.otherMounts().down());
+    }
+
+    @Test
     void aPlannedMountThatDiesBeforeItsRequestIsNamedAndNotCalledUnplanned() throws Exception {
         ReloadPlan plan = global(2);
         ScriptedCluster cluster = stage.cluster(plan);
