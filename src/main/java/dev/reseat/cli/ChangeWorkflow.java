@@ -409,8 +409,9 @@ final class ChangeWorkflow {
         if (risks.containsKey(Check.Code.UNSEEN_NODES.name()) && !trust.isEmpty()) {
             advice = "Add " + trust + " to check the nodes. " + advice;
         }
-        return new CommandFailure(
-                new Refusal(refusal.code(), "Nothing was reloaded. " + why), advice);
+        boolean registers = risks.containsKey(HistoryCheck.Code.VARIABLES_DROPPED.name());
+        String outcome = registers ? "Nothing was registered. " : "Nothing was reloaded. ";
+        return new CommandFailure(new Refusal(refusal.code(), outcome + why), advice);
     }
 
     /// Returns false if the plan starts no new version.

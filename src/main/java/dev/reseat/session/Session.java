@@ -41,6 +41,7 @@ import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
@@ -78,6 +79,7 @@ public final class Session {
     private final NameConfirmation nameConfirmation;
     private final StandingFailures failures;
     private final NodeListTrust nodeList;
+    private final Registrations registrations;
     private volatile @Nullable Assessment newest;
 
     private final StepAnswers answers;
@@ -120,6 +122,7 @@ public final class Session {
         this.failures =
                 new StandingFailures(connection, shared.runs(), shared.clock(), shared.opened());
         this.nodeList = new NodeListTrust(connection.cluster(), shared.clock());
+        this.registrations = new Registrations(connection, shared.runs());
         this.answers = new StepAnswers(shared.clock());
         shared.runs().connected(connection);
     }
@@ -278,8 +281,16 @@ public final class Session {
         return paths;
     }
 
+    /// Reads which variables a plugin was registered with, so that [#historyChecks] knows them for a draft. Blocks.
+    public void recallVariables(Assessment now, PluginType type, String name) {
+        registrations.recall(now.snapshot(), type, name);
+    }
+
     /// Returns the risks that a plan doesn't contain. Asks nobody.
     public List<HistoryCheck> historyChecks(ReloadPlan plan) {
+        if (plan.choice().target() instanceof ReloadTarget.CatalogEntry) {
+            return registrations.historyCheck(plan).stream().toList();
+        }
         DueMounts chosen = due;
         boolean ofDue = plan.mounts().stream().anyMatch(m -> chosen.paths().contains(m.path()));
         return Stream.concat(
@@ -379,6 +390,9 @@ public final class Session {
         Assessment now = allProbed ? newest() : probe(draft(newest(), choice));
         // Another Reseat process may have recorded a failure since the snapshot.
         recall(now.snapshot());
+        if (choice.target() instanceof ReloadTarget.CatalogEntry entry && !entry.removes()) {
+            recallVariables(now, entry.type(), entry.name());
+        }
         ReloadPlan draft = draft(now, choice);
         if (!unprobed(draft, now).isEmpty()) {
             return stopped(
@@ -647,6 +661,13 @@ public final class Session {
                         found.stream().map(Check::text).collect(Collectors.joining(" ")));
             }
             plan = TrialRule.adding(plan, found);
+        }
+        switch (registrations.recheck(approval.on(plan), secrets)) {
+            case Registrations.Recheck.Refused(var refusal) -> {
+                return refusal;
+            }
+            case Registrations.Recheck.Same(var instead) -> plan = plan(instead);
+            case Registrations.Recheck.AsPlanned _ -> {}
         }
         List<EarlierRun> continued = continuedBy(plan);
         // Before the last check, so that a disconnect is either seen by it or finds the run.

@@ -1,6 +1,7 @@
 package dev.reseat.fakes;
 
 import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.journal.Journal;
@@ -101,7 +102,9 @@ public final class FakePast implements RunHistory {
                         closed.map(c -> c.verdict().detail()).orElse(Verdict.Detail.NONE),
                         "CHG-4711",
                         "v0.9.1 → v0.9.2",
-                        "Global"));
+                        stored.plan().choice().target() instanceof ReloadTarget.CatalogEntry
+                                ? ""
+                                : "Global"));
         return this;
     }
 

@@ -186,25 +186,30 @@ public final class AdvisedCluster {
     /// Removes a build from the catalog, and registers it again with a recorded run.
     void recordRegistration(PluginBuild build) {
         cluster.unregister(build);
-        ReloadPlan plan =
-                session()
-                        .plan(
-                                ChoiceBuilder.of(
-                                        new ReloadTarget.CatalogEntry(
-                                                PluginType.SECRET,
-                                                "docs",
-                                                build,
-                                                false,
-                                                "docs",
-                                                0,
-                                                List.of(),
-                                                "")));
+        record(entryOf(build));
+        cluster.registerAll();
+    }
+
+    /// Records a registration that sends nothing, because the catalog has the build.
+    void recordUnchangedEntry(PluginBuild build) {
+        record(entryOf(build).asUnchanged());
+    }
+
+    private static ReloadTarget.CatalogEntry entryOf(PluginBuild build) {
+        return new ReloadTarget.CatalogEntry(
+                PluginType.SECRET, "docs", build, false, "docs", 0, List.of(), "");
+    }
+
+    private void record(ReloadTarget.CatalogEntry entry) {
+        ReloadPlan plan = session().plan(ChoiceBuilder.of(entry));
         List<ReloadEvent> events = new ArrayList<>();
         FakeRuns fake = FakeRuns.willing().at(clock.now());
         fake.start(plan, p -> p.run().newest().ifPresent(events::add));
-        fake.sent(0).done(0).closed();
+        if (!entry.unchanged()) {
+            fake.sent(0).done(0);
+        }
+        fake.closed();
         stored.addFirst(new Journal.Stored(plan, events));
-        cluster.registerAll();
     }
 
     void pass(Duration time) {

@@ -154,6 +154,18 @@ class ReplacedFileTest {
     }
 
     @Test
+    void aRegistrationThatSendsNothingIsNewsAboutTheFileToo() throws Exception {
+        site.cluster.putFile(Plans.OLD);
+        site.send(plainReload());
+        site.recordUnchangedEntry(Plans.OLD);
+        assertEquals(List.of(), site.concerns());
+
+        site.recordUnchangedEntry(Plans.NEW);
+
+        assertEquals(List.of(Concern.FILE_REPLACED), site.concerns());
+    }
+
+    @Test
     void aStartFromBeforeTheRegistrationProvesNothing() throws Exception {
         AdvisedCluster earlier = new AdvisedCluster(Example.BAO_2_7, 1);
         earlier.send(earlier.plan(ReloadScope.LOCAL, null, ALL));

@@ -131,9 +131,12 @@ public final class NewVersionModel {
 
     private void inherit(NewVersion rules, Connection from) {
         int asked = shown;
+        Optional<Session> on = session.get();
         inherited.set(new Inherited(true, Optional.empty()));
         threads.ask(
                 () -> {
+                    on.ifPresent(
+                            s -> s.recallVariables(rules.cluster(), rules.type(), rules.name()));
                     return rules.inherit(from.cluster());
                 },
                 settings -> {
