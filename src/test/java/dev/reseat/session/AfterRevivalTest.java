@@ -62,6 +62,34 @@ class AfterRevivalTest {
         assertEquals(new Recommendation.Nothing(), afterCheck(run).best());
     }
 
+    /// Returns what the open result offers after a new reading, without a check.
+    private NextSteps afterReading(ReloadRun run) {
+        site.pass(Duration.ofMinutes(1));
+        Session session = site.session();
+        return session.nextSteps(session.series(run), session.read());
+    }
+
+    @Test
+    void anOpenResultKeepsItsStepDownOnlyWhileTheSameNodeIsActive() throws Exception {
+        ReloadRun run = revive();
+        assertEquals(NextStep.Kind.STEP_DOWN, afterReading(run).blue().orElseThrow().kind());
+
+        site.cluster.lead("bao-1");
+
+        assertEquals(List.of(), afterReading(run).of(NextStep.Kind.STEP_DOWN));
+    }
+
+    @Test
+    void anOpenResultRepairsAMountThatIsDownSinceAndDoesNotStepDown() throws Exception {
+        ReloadRun run = revive();
+        site.cluster.with(LivingCluster.Program.MISSING, "bao-0").bringBack("bao-0");
+
+        NextSteps steps = afterReading(run);
+
+        assertEquals(List.of(), steps.of(NextStep.Kind.STEP_DOWN));
+        assertEquals(NextStep.Kind.HEAL, steps.recommended().orElseThrow().kind());
+    }
+
     @Test
     void aCheckAloneKeepsTheAdvice() throws Exception {
         assertEquals(NextStep.Kind.STEP_DOWN, afterCheck(revive()).blue().orElseThrow().kind());

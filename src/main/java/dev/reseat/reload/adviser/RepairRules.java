@@ -63,6 +63,7 @@ final class RepairRules {
                                         .isEmpty())
                         .filter(run -> run.cells().counts().failed() > 0)
                         .flatMap(run -> run.placedCells().filter(p -> run.cannotSave(p.place())))
+                        .filter(p -> stillHolds(p, s))
                         .map(p -> p.mount().path());
         List<MountPath> unsaved = Stream.concat(seen, shown).distinct().toList();
         Optional<PlannedNode> active =
@@ -73,6 +74,18 @@ final class RepairRules {
         return List.of(
                 new NextStep(
                         Kind.STEP_DOWN, unsaved, ReloadScope.LOCAL, List.of(active.get()), null));
+    }
+
+    /// A cell says nothing about another active node, or about a mount that has gone down there since.
+    private static boolean stillHolds(ReloadRun.Placed cell, Situation s) {
+        Optional<Node> active = s.now().snapshot().active();
+        if (active.isEmpty() || s.active().isEmpty()) {
+            return true;
+        }
+        MountPath path = cell.mount().path();
+        return cell.node().is(active.get())
+                && s.mounts().stream()
+                        .noneMatch(a -> a.mount().path().equals(path) && a.downAt(active.get()));
     }
 
     /// Reloads what has failed, by the strongest evidence that there is. Weaker evidence waits, because a repair restarts the
