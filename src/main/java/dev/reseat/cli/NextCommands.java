@@ -68,7 +68,7 @@ record NextCommands(
             ShellCommand command,
             boolean recommended,
             List<ManualStep> before,
-            boolean overrides) {
+            List<Check.Code> overrides) {
         Next through(OtherNodeAddress detour) {
             detour.apply(command);
             return new Next(
@@ -189,7 +189,7 @@ record NextCommands(
                             call.statusCheck(),
                             true,
                             steps().beforeCheck(),
-                            false));
+                            List.of()));
         }
         detour.ifPresent(way -> all.replaceAll(next -> next.through(way)));
         Output out = call.output();
@@ -218,17 +218,15 @@ record NextCommands(
                 printChecks(next.before(), said, out);
             }
             out.say("  " + next.command().text());
-            if (next.overrides()) {
-                out.say(
-                        "  Once the clients are paused, add: --accept "
-                                + Check.Code.DOWN_ON_STANDBYS);
-            }
+            next.overrides()
+                    .forEach(code -> out.say("  %s, add: --accept %s".formatted(when(code), code)));
             ObjectNode one =
                     listed.addObject()
                             .put("kind", next.kind())
                             .put("recommended", next.recommended())
                             .put("command", next.command().text());
             next.command().arguments().forEach(one.putArray("arguments")::add);
+            next.overrides().stream().map(Check.Code::name).forEach(one.putArray("accept")::add);
             ArrayNode before = one.putArray("before");
             for (ManualStep act : next.before()) {
                 describe(before.addObject(), act, command(act));
@@ -238,6 +236,14 @@ record NextCommands(
         if (afterRun && call.practice().isPresent()) {
             out.say("This practice cluster ends now. To take these steps, practice in the window.");
         }
+    }
+
+    private static String when(Check.Code override) {
+        return switch (override) {
+            case DOWN_ON_STANDBYS -> "Once the clients are paused";
+            case CLUSTER_MAY_STOP -> "To go on without a voter to spare";
+            default -> "To go on without the missing files";
+        };
     }
 
     static void describe(ObjectNode to, ManualStep manual, String command) {
@@ -340,7 +346,7 @@ record NextCommands(
                 command,
                 steps().recommends(offer),
                 offer.before(),
-                offer.afterPause());
+                offer.overrides());
     }
 
     /// A retry of the run could name other mounts than the engines whose connections open again.

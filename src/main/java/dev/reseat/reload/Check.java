@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /// A result that the user should read before a reload.
 ///
 /// @param text a sentence for the user
-/// @param fails true for the [#OVERRIDES]. Older journals have only this field for [Code#FAILS_ON_NODE].
+/// @param fails true if the user has to override it, as for all [#OVERRIDES]. Older journals have only this field for [Code#FAILS_ON_NODE].
 /// @param rehearsal the run that found it; null if it was found in another way
 /// @param command shell commands that help; empty if there are none
 /// @param nodes names of the nodes that it is about; empty if it names none
@@ -25,6 +25,10 @@ public record Check(
                     Code.NEIGHBOR_CANNOT_START,
                     Code.FILE_REPLACED,
                     Code.DOWN_ON_STANDBYS);
+
+    /// The codes that need an override only if the plan puts something at stake that works. Otherwise they just warn.
+    public static final List<Code> MAY_NEED_OVERRIDE =
+            List.of(Code.CLUSTER_MAY_STOP, Code.STANDBY_MAY_RESTART, Code.SUCCESSOR_CANNOT_START);
 
     public enum Level {
         PASS,
@@ -257,6 +261,11 @@ public record Check(
     /// Creates a check about nodes.
     public Check(Level level, Code code, List<String> nodes, String text, String command) {
         this(level, text, OVERRIDES.contains(code), null, command, code, nodes);
+    }
+
+    /// Creates a warning with a code from [#MAY_NEED_OVERRIDE].
+    public static Check ofHarm(Code code, String text, boolean needsOverride) {
+        return new Check(Level.WARNING, text, needsOverride, null, "", code, List.of());
     }
 
     /// Returns a copy that names the rehearsal which found it.

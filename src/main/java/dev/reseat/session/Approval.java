@@ -25,7 +25,9 @@ public record Approval(
         String ticket) {
     /// The codes that [#risks(ReloadPlan)] can have.
     public static final List<Check.Code> RISKS =
-            Stream.concat(Check.OVERRIDES.stream(), Stream.of(Check.Code.UNSEEN_NODES)).toList();
+            Stream.of(Check.OVERRIDES, Check.MAY_NEED_OVERRIDE, List.of(Check.Code.UNSEEN_NODES))
+                    .flatMap(List::stream)
+                    .toList();
 
     public Approval {
         accepted = Set.copyOf(accepted);

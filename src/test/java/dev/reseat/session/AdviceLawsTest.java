@@ -25,6 +25,7 @@ import dev.reseat.session.SeededDay.Trouble;
 import dev.reseat.ui.details.DetailsButtons;
 import dev.reseat.ui.reload.run.PageButtons;
 import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
@@ -32,6 +33,7 @@ import dev.reseat.vault.traits.ServerTraits;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -47,14 +49,21 @@ import org.junit.jupiter.api.io.TempDir;
 /// command, as the seed says. Each test is one law of the adviser.
 class AdviceLawsTest {
     private static final int STEPS = 16;
-    private static final int DAYS = Integer.getInteger("laws.days", 2 * Trouble.values().length);
+    private static final int DAYS = Integer.getInteger("laws.days", 64);
+
+    /// The days that no advice can end well, with their reasons.
+    private static final Map<String, String> EXCUSED =
+            Map.of(
+                    "Vault Community 1.20.0, seed 44",
+                    "The plugin fails to initialize only on the node that takes over. It responds there, so no reading shows that.");
 
     private enum Law {
         SENDABLE,
         ENDS,
         HAS_STEP,
         NO_SPREAD,
-        BLAME
+        BLAME,
+        SAFE_BY_DEFAULT
     }
 
     private static final Map<Law, List<String>> BROKEN = new EnumMap<>(Law.class);
@@ -107,6 +116,7 @@ class AdviceLawsTest {
             if (day.trouble == Trouble.RESTARTED_BY_HAND) {
                 checkAgain();
             }
+            checkOwnPlans();
             takeSteps();
             if (!healthy()
                     && (day.trouble == Trouble.STOPS_WORKING
@@ -129,9 +139,44 @@ class AdviceLawsTest {
             }
             require(
                     Law.ENDS,
-                    healthy(),
+                    healthy() || EXCUSED.containsKey(day.name),
                     "a dead end: %s down, %s away"
                             .formatted(day.cluster.broken(), day.cluster.away()));
+        }
+
+        /// Plans what an administrator may try without any advice, and sends nothing.
+        private void checkOwnPlans() {
+            Session session = day.session();
+            List<MountPath> mounts =
+                    day.cluster.snapshot().mounts().stream()
+                            .filter(Mount::external)
+                            .map(Mount::path)
+                            .toList();
+            checkDefault(
+                    session,
+                    session.draft(session.read(), ChoiceBuilder.of(new ReloadTarget.ActiveNode())),
+                    false);
+            checkDefault(session, day.plan(mounts, null), false);
+            checkDefault(session, day.plan(mounts, Plans.NEW.version()), false);
+        }
+
+        /// Requires that neither `--yes` nor a blue button sends a plan with known harm.
+        private void checkDefault(Session session, ReloadPlan plan, boolean recommended) {
+            KnownHarm.of(plan, day.cluster)
+                    .ifPresent(harm ->
+                            require(
+                                    Law.SAFE_BY_DEFAULT,
+                                    !plan.sendable()
+                                            || (session.objection(
+                                                                    Approval.of(plan)
+                                                                            .accepting(
+                                                                                    List.of(
+                                                                                            Check
+                                                                                                    .Code
+                                                                                                    .UNSEEN_NODES)))
+                                                            .isPresent()
+                                                    && session.alarming(plan, recommended)),
+                                    "no override is needed, although " + harm));
         }
 
         private void takeSteps() throws Exception {
@@ -192,8 +237,12 @@ class AdviceLawsTest {
             }
             checkPlaces(now, steps, page, status);
             checkBlame(steps.first(), page.step().map(step -> step.kind().name()).orElse(""));
+            // Each group of mounts has its own recommendation, and a check doesn't hold up the
+            // others.
             Optional<PrintedCommand> command =
-                    status.stream().filter(PrintedCommand::recommended).findFirst();
+                    status.stream()
+                            .filter(PrintedCommand::recommended)
+                            .min(Comparator.comparing(PrintedCommand::checks));
             boolean pageIsDone = page.step().isEmpty() && !page.checks();
             if (command.isPresent() && (pageIsDone || day.random.nextBoolean())) {
                 return run(command.get(), true);
@@ -203,9 +252,18 @@ class AdviceLawsTest {
             if (page.step().isPresent()) {
                 return send(
                         page.step().get().kind().name(),
-                        day.session().plan(ChoiceBuilder.of(page.step().get(), Pace.CAREFUL)));
+                        day.session().plan(ChoiceBuilder.of(page.step().get(), Pace.CAREFUL)),
+                        steps.recommended().orElseThrow().overrides().stream()
+                                .map(Check.Code::name)
+                                .toList());
             }
-            return page.checks() && (changed || shown.checkedAgain().isEmpty()) && checkAgain();
+            if (page.checks() && (changed || shown.checkedAgain().isEmpty())) {
+                return checkAgain();
+            }
+            // The page waits for a mount of another series, whose step is in `status`.
+            return day.trouble == Trouble.KILLED_AFTER_ANOTHER_MOVE
+                    && command.filter(c -> !c.checks()).isPresent()
+                    && run(command.get(), true);
         }
 
         private boolean checkAgain() {
@@ -235,7 +293,7 @@ class AdviceLawsTest {
                             && command.before().stream()
                                     .anyMatch(m -> m.kind() == ManualStep.Kind.REMOVE_CAUSE);
             if (!plan.fails() || !causeStays) {
-                return send(command.kind(), plan);
+                return send(command.kind(), plan, command.accept());
             }
             // The command refuses, and prints the steps after the failed run.
             CheckedRun failed = CheckedRun.of(session, day.runs.getLast(), false);
@@ -248,16 +306,18 @@ class AdviceLawsTest {
             return first && instead.isPresent() && run(instead.get(), false);
         }
 
-        private boolean send(String kind, ReloadPlan plan) throws Exception {
+        /// @param announced the overrides that the advice has named
+        private boolean send(String kind, ReloadPlan plan, List<String> announced)
+                throws Exception {
+            checkDefault(day.session(), plan, true);
             boolean stops =
                     !plan.sendable()
                             || plan.checks().stream()
+                                    .filter(Check::fails)
                                     .anyMatch(c ->
-                                            c.fails()
-                                                    && !(day.paused
-                                                            && c.code()
-                                                                    == Check.Code
-                                                                            .DOWN_ON_STANDBYS));
+                                            !announced.contains(c.code().name())
+                                                    || (c.code() == Check.Code.DOWN_ON_STANDBYS
+                                                            && !day.paused));
             require(Law.SENDABLE, !stops, "its plan stops: " + plan.checks());
             if (stops) {
                 return false;
@@ -505,6 +565,11 @@ class AdviceLawsTest {
     @Test
     void noStepTakesDownWhatWorksOrSpreadsAFailureByAnythingThatIsKnown() {
         assertHolds(Law.NO_SPREAD);
+    }
+
+    @Test
+    void noPlanWithKnownHarmIsSentWithoutAnOverride() {
+        assertHolds(Law.SAFE_BY_DEFAULT);
     }
 
     @Test

@@ -102,11 +102,14 @@ class BadPluginTest {
         return run(usual(Plans.NEW.version()));
     }
 
-    private ReloadRun run(ReloadChoice choice) {
+    private ReloadRun run(ReloadChoice choice, Check.Code... accepted) {
         Session session = session();
         StartResult started =
                 session.apply(
-                        Approval.of(session.plan(choice)), SecretValues.NONE, _ -> {}, () -> true);
+                        Approval.of(session.plan(choice)).accepting(List.of(accepted)),
+                        SecretValues.NONE,
+                        _ -> {},
+                        () -> true);
         return assertInstanceOf(StartResult.Begun.class, started, started::toString)
                 .progress()
                 .run();
@@ -288,7 +291,7 @@ class BadPluginTest {
                                 back.pace(),
                                 List.of(),
                                 back.version(),
-                                true,
+                                back.byBatch(),
                                 back.pinning()));
 
         assertTrue(global.verdict().orElseThrow().good(), () -> sentence(global));
@@ -410,7 +413,9 @@ class BadPluginTest {
         cluster.stop("bao-2");
         cluster.after(2, () -> cluster.bringBack("bao-2"));
 
-        assertEquals(Stop.Code.NODES_CHANGED, move().stopped().orElseThrow().code());
+        ReloadRun run = run(usual(Plans.NEW.version()), Check.Code.CLUSTER_MAY_STOP);
+
+        assertEquals(Stop.Code.NODES_CHANGED, run.stopped().orElseThrow().code());
     }
 
     @Test

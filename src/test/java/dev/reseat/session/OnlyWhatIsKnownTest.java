@@ -190,7 +190,7 @@ class OnlyWhatIsKnownTest {
                         .steps()
                         .blue()
                         .orElseThrow();
-        assertTrue(repair.afterPause());
+        assertEquals(List.of(Check.Code.DOWN_ON_STANDBYS), repair.overrides());
         assertEquals(List.of(ManualStep.Kind.PAUSE_WRITES), kinds(repair.before()));
     }
 

@@ -19,7 +19,11 @@ import tools.jackson.databind.JsonNode;
 
 /// One of the `next` steps that a command prints, and the choice that its arguments make.
 record PrintedCommand(
-        String kind, boolean recommended, List<String> arguments, List<ManualStep> before) {
+        String kind,
+        boolean recommended,
+        List<String> arguments,
+        List<String> accept,
+        List<ManualStep> before) {
 
     static List<PrintedCommand> of(CommandUser.Result printed) {
         return printed.json().path("next").valueStream().map(PrintedCommand::of).toList();
@@ -30,6 +34,7 @@ record PrintedCommand(
                 next.path("kind").asString(),
                 next.path("recommended").asBoolean(),
                 next.path("arguments").valueStream().map(JsonNode::asString).toList(),
+                next.path("accept").valueStream().map(JsonNode::asString).toList(),
                 next.path("before")
                         .valueStream()
                         .map(manual ->

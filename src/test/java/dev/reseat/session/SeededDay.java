@@ -78,6 +78,7 @@ final class SeededDay {
     final LivingCluster cluster;
     final ServerTraits traits;
     final Trouble trouble;
+    final String name;
 
     /// True if the administrator removes a cause when asked to.
     boolean mends;
@@ -102,6 +103,7 @@ final class SeededDay {
 
     SeededDay(ServerTraits traits, int seed) {
         this.traits = traits;
+        this.name = traits.label() + ", seed " + seed;
         this.random = new Random(seed * 7919L + traits.label().hashCode());
         this.trouble = Trouble.values()[seed % Trouble.values().length];
 
@@ -145,8 +147,8 @@ final class SeededDay {
             cluster.clientsWrite(true);
         }
         story.add(
-                "%s, seed %d: %s, %s on %s, crashes %s, mends %s"
-                        .formatted(traits.label(), seed, trouble, program, where, crashes, mends));
+                "%s: %s, %s on %s, crashes %s, mends %s"
+                        .formatted(name, trouble, program, where, crashes, mends));
     }
 
     private int mounts() {
@@ -252,7 +254,7 @@ final class SeededDay {
     }
 
     /// Plans a reload in the usual scope.
-    private ReloadPlan plan(List<MountPath> mounts, @Nullable String version) {
+    ReloadPlan plan(List<MountPath> mounts, @Nullable String version) {
         Session session = session();
         Assessment now = session.read();
         ReloadTarget target = new ReloadTarget.OfMounts(mounts);
@@ -324,12 +326,28 @@ final class SeededDay {
     /// @return false if that has changed nothing
     boolean byHand(List<ManualStep> steps) throws Exception {
         boolean changed = false;
+        List<Object> before = state();
         for (ManualStep step : steps) {
             story.add("by hand: " + step.text());
             changed |= byHand(step);
         }
         clock.set(Duration.ofMinutes(1));
-        return changed;
+        // Whoever leaves the cause in place can't expect more of another restart.
+        boolean inVain =
+                !mends
+                        && steps.stream()
+                                .anyMatch(step -> step.kind() == ManualStep.Kind.REMOVE_CAUSE)
+                        && state().equals(before);
+        return changed && !inVain;
+    }
+
+    private List<Object> state() {
+        return List.of(
+                cluster.away(),
+                cluster.readExternalMounts(),
+                cluster.broken(),
+                cluster.readToken().known().isPresent(),
+                paused);
     }
 
     /// A migration is no fault, so it stays.

@@ -157,19 +157,41 @@ class UsualScopeTest {
                 plan.says(Check.Code.CLUSTER_MAY_STOP) || plan.says(Check.Code.NOT_NODE_BY_NODE));
     }
 
+    private static ClusterSnapshot withoutSpareVoter() {
+        return withLastNode(n -> n.answered(n.asked(), NodeRole.UNKNOWN, SealStatus.SEALED, ""))
+                .withRaft(Example.denied("read on sys/storage/raft/configuration"));
+    }
+
     @Test
-    void aGlobalPlanAndAMoveWithoutASpareVoterWarnButNeedNoOverride() {
-        ClusterSnapshot two =
-                withLastNode(n -> n.answered(n.asked(), NodeRole.UNKNOWN, SealStatus.SEALED, ""))
-                        .withRaft(Example.denied("read on sys/storage/raft/configuration"));
+    void withoutASpareVoterAReloadOfStandbysNeedsAnOverride() {
+        ClusterSnapshot two = withoutSpareVoter();
         assertEquals(Scope.NODE_BY_NODE, usual(two, EXTERNAL));
 
-        for (ReloadPlan plan : List.of(plan(BAO, Scope.GLOBAL), plan(two, Scope.NODE_BY_NODE))) {
-            assertTrue(plan.says(Check.Code.CLUSTER_MAY_STOP), plan.checks()::toString);
-            assertEquals(List.of(), Approval.risks(plan));
+        for (Scope scope : List.of(Scope.NODE_BY_NODE, Scope.GLOBAL)) {
+            assertEquals(
+                    List.of(Check.Code.CLUSTER_MAY_STOP),
+                    AdvisedCluster.overrides(plan(two, scope)));
         }
-        assertFalse(
-                plan(BAO.withRaft(two.raft()), Scope.NODE_BY_NODE)
-                        .says(Check.Code.CLUSTER_MAY_STOP));
+    }
+
+    @Test
+    void withASpareVoterOnlyAGlobalPlanWarnsAndNeedsNoOverride() {
+        ClusterSnapshot three = BAO.withRaft(withoutSpareVoter().raft());
+
+        assertTrue(plan(three, Scope.GLOBAL).says(Check.Code.CLUSTER_MAY_STOP));
+        assertEquals(List.of(), Approval.risks(plan(three, Scope.GLOBAL)));
+        assertFalse(plan(three, Scope.NODE_BY_NODE).says(Check.Code.CLUSTER_MAY_STOP));
+    }
+
+    @Test
+    void theQuestionAboutAnUnseenStandbyNamesTheQuorumOnlyWhereStandbysCrash() {
+        ClusterSnapshot hidden = withLastNode(n -> n.failed(Example.refused()));
+
+        assertTrue(namesQuorum(plan(hidden, Scope.GLOBAL)));
+        assertFalse(namesQuorum(plan(hidden.withTraits(Example.BAO_2_7_1), Scope.NODE_BY_NODE)));
+    }
+
+    private static boolean namesQuorum(ReloadPlan plan) {
+        return plan.unseenNodeChecks().stream().anyMatch(c -> c.text().contains("quorum"));
     }
 }

@@ -1,5 +1,6 @@
 package dev.reseat.reload.adviser;
 
+import dev.reseat.reload.Check;
 import dev.reseat.reload.RunName;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.FollowUp;
@@ -24,11 +25,12 @@ public record NextSteps(
     ///
     /// @param before what the user does outside Reseat first, in this order
     /// @param blocked true if a reading shows that these aren't done yet, because a node is stopped or lacks the program
-    /// @param afterPause true if its plan needs an override once the clients pause, because no reading shows that
+    /// @param overrides those that its plan may still need after them
     public record Offer(
-            FollowUp step, List<ManualStep> before, boolean blocked, boolean afterPause) {
+            FollowUp step, List<ManualStep> before, boolean blocked, List<Check.Code> overrides) {
         public Offer {
             before = List.copyOf(before);
+            overrides = List.copyOf(overrides);
         }
 
         public Kind kind() {

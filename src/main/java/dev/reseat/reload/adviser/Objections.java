@@ -95,7 +95,7 @@ final class Objections {
                 against,
                 new Preparations(s, planner).of(step, plan),
                 plan.checks().stream().anyMatch(Objections::cannotStart),
-                plan.says(Check.Code.DOWN_ON_STANDBYS));
+                Overrides.of(plan));
     }
 
     /// Objects to all other steps if the user should give the version up. That needs a way back without an objection.
@@ -236,6 +236,7 @@ final class Objections {
         }
         reasons.forEach(why -> cure.add(new ManualStep(ManualStep.Kind.REMOVE_OBSTACLE, why)));
         if (plan.says(Check.Code.SUCCESSOR_CANNOT_START)) {
+            cure.addAll(manualSteps.allUnregisteredConnections());
             cure.addAll(manualSteps.settleFiles(s.now().mounts().stream()));
         }
         return cure;
@@ -251,10 +252,10 @@ final class Objections {
                 || (cannotStart(check) && !step.repairs());
     }
 
-    /// Returns true if a check knows that a program doesn't start. The other overrides are about what only the user can know.
+    /// Returns true if a check knows that a program of the plan doesn't start. The other overrides are about what may happen.
     static boolean cannotStart(Check check) {
         return check.fails()
-                && check.code() != Check.Code.DOWN_ON_STANDBYS
+                && !Overrides.ANNOUNCED.contains(check.code())
                 && check.code() != Check.Code.FILE_REPLACED;
     }
 
@@ -332,11 +333,23 @@ final class Objections {
 
     private Optional<Objection> standbysNeedRestart(ReloadPlan plan) {
         List<String> standbys = DownOnStandbys.needRestart(s.now(), plan);
-        return standbys.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        new Objection.StandbysNeedRestart(
-                                manualSteps.restartDownStandbys(standbys)));
+        if (standbys.isEmpty()) {
+            return Optional.empty();
+        }
+        List<ManualStep> cure = new ArrayList<>();
+        // A repair names the cause among its own manual steps. Without that, each restart ends
+        // alike.
+        if (plan.stepsDown()) {
+            String text =
+                    "Remove what keeps the plugin from starting on %s, if you haven’t yet."
+                            .formatted(Plurals.some(standbys));
+            cure.add(
+                    manualSteps
+                            .cause(s.mounts())
+                            .orElse(new ManualStep(ManualStep.Kind.REMOVE_CAUSE, text)));
+        }
+        cure.addAll(manualSteps.restartDownStandbys(standbys));
+        return Optional.of(new Objection.StandbysNeedRestart(cure));
     }
 
     /// A mount that needs attention needs a step, whatever the user has intended.
@@ -601,7 +614,7 @@ final class Objections {
                         .distinct()
                         .filter(name -> plan.nodes().stream().anyMatch(n -> n.name().equals(name)))
                         .toList();
-        if (standbys.isEmpty() || !s.traits().standbyLearnsTune()) {
+        if (standbys.isEmpty()) {
             return Optional.empty();
         }
         Optional<FailedReload> elsewhere =

@@ -48,9 +48,6 @@ record Preparations(Situation s, StepPlanner planner) {
                                             ManualStep.Kind.REMOVE_CAUSE, c.text(), c.command())));
         }
         all.addAll(comparisons(step, plan));
-        if (step.kind() == Kind.STEP_DOWN) {
-            all.addAll(new ManualSteps(s).allUnregisteredConnections());
-        }
         plan.checks().stream()
                 .filter(c ->
                         c.code() == Check.Code.DOWN_ON_STANDBYS
@@ -82,7 +79,7 @@ record Preparations(Situation s, StepPlanner planner) {
         if (step.kind() == Kind.CONTINUE && s.reportsUnconfirmed()) {
             all.add(ManualSteps.withoutReports(plan.reporting()));
         }
-        return new Needed(all, own.note());
+        return new Needed(Overrides.announced(all, plan, s), own.note());
     }
 
     private Needed byKind(FollowUp step, ReloadPlan plan) {

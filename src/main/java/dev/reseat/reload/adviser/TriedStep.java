@@ -1,5 +1,6 @@
 package dev.reseat.reload.adviser;
 
+import dev.reseat.reload.Check;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep;
 import java.util.List;
@@ -10,17 +11,17 @@ import java.util.stream.Stream;
 ///
 /// @param first the manual steps that it needs without any objection
 /// @param blocked true if a node is known not to start its program
-/// @param exposes true if a write could crash a standby after it
+/// @param overrides those of [Overrides] that its plan needs now
 record TriedStep(
         FollowUp step,
         List<Objection> objections,
         Preparations.Needed first,
         boolean blocked,
-        boolean exposes) {
+        List<Check.Code> overrides) {
 
     /// Creates a step that the user can't choose.
     static TriedStep withheld(FollowUp step, Objection why) {
-        return new TriedStep(step, List.of(why), Preparations.Needed.NOTHING, false, false);
+        return new TriedStep(step, List.of(why), Preparations.Needed.NOTHING, false, List.of());
     }
 
     TriedStep with(Objection further) {
@@ -29,12 +30,12 @@ record TriedStep(
                 Stream.concat(objections.stream(), Stream.of(further)).toList(),
                 first,
                 blocked,
-                exposes);
+                overrides);
     }
 
     TriedStep replacing(UnaryOperator<Objection> change) {
         return new TriedStep(
-                step, objections.stream().map(change).toList(), first, blocked, exposes);
+                step, objections.stream().map(change).toList(), first, blocked, overrides);
     }
 
     boolean goesBack() {
@@ -61,6 +62,7 @@ record TriedStep(
     List<ManualStep> before() {
         return Stream.concat(
                         first.steps().stream(), objections.stream().flatMap(o -> o.cure().stream()))
+                .distinct()
                 .toList();
     }
 
@@ -72,6 +74,11 @@ record TriedStep(
     NextSteps.Offer offer() {
         boolean needsNode =
                 first.steps().stream().anyMatch(m -> m.kind() == ManualStep.Kind.RESTART_SERVER);
-        return new NextSteps.Offer(step, before(), blocked || needsNode, exposes && !needsNode);
+        // Starting the node ends the others.
+        List<Check.Code> left =
+                overrides.stream()
+                        .filter(code -> !needsNode || code == Check.Code.STANDBY_MAY_RESTART)
+                        .toList();
+        return new NextSteps.Offer(step, before(), blocked || needsNode, left);
     }
 }

@@ -16,6 +16,7 @@ import dev.reseat.reload.advice.WayBack;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
@@ -26,6 +27,8 @@ import dev.reseat.vault.snapshot.Capabilities.Right;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.NextStart;
+import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.snapshot.ProcessKey;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -135,13 +138,39 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
         String text =
                 "If a standby can’t start %s, it restarts all its plugins. Then every mount whose program is missing there goes down.%s"
                         .formatted(what, missing);
-        if (!starting.isEmpty()
+        if (worksWithoutFile()) {
+            found.warn(
+                    RiskKind.NODE_RESTARTS,
+                    Check.ofHarm(
+                            Code.STANDBY_MAY_RESTART,
+                            text + " Put each missing file there first.",
+                            true));
+        } else if (!starting.isEmpty()
                 || !evidence.missing().isEmpty()
                 || evidence.checks().stream().anyMatch(Check::fails)) {
             found.warn(RiskKind.NODE_RESTARTS, Code.STANDBY_MAY_RESTART, text);
         } else {
             found.note(Code.STANDBY_MAY_RESTART, text);
         }
+    }
+
+    /// Returns true if a mount outside the plan works on a standby that lacks its file.
+    private boolean worksWithoutFile() {
+        Set<MountLocation> own =
+                plan.mounts().stream().map(plan::locate).collect(Collectors.toSet());
+        return snapshot().external().rows().stream()
+                .filter(row -> row.down().isEmpty() && !own.contains(row.mount()))
+                .anyMatch(row ->
+                        evidence
+                                .lacking()
+                                .getOrDefault(
+                                        ProcessKey.of(
+                                                row.mount().path(), row.plugin(), row.running()),
+                                        List.of())
+                                .stream()
+                                .anyMatch(n ->
+                                        n.role() != NodeRole.ACTIVE
+                                                && n.asked().equals(row.node())));
     }
 
     /// Only a warning, because a disable can need the plugin to run.

@@ -14,22 +14,14 @@ import dev.reseat.reload.TokenUses;
 import dev.reseat.reload.advice.WayBack;
 import dev.reseat.reload.verdict.TestSentences;
 import dev.reseat.text.Plurals;
-import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
-import dev.reseat.vault.snapshot.Databases;
-import dev.reseat.vault.snapshot.NextStart;
-import dev.reseat.vault.snapshot.Node;
-import dev.reseat.vault.snapshot.SharedFiles;
 import dev.reseat.vault.snapshot.TokenFacts;
 import dev.reseat.vault.traits.ServerTraits;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -70,7 +62,7 @@ final class PlanChecks {
             case ReloadTarget.ActiveNode _ -> {
                 token();
                 new NodeChecks(snapshot, plan, found).stepDown();
-                mountsAfterStepDown();
+                new SuccessorChecks(assessment, plan, found).add();
                 new DownOnStandbys(assessment).addTo(found, plan);
                 StandbyFiles.ofPlainStandbys(snapshot, found)
                         .ifPresent(files -> files.forStepDown(plan));
@@ -96,59 +88,6 @@ final class PlanChecks {
                     reload();
         }
         return found.all();
-    }
-
-    /// A node that takes over starts every mount and connection anew, also if it has run plugins as a standby.
-    private void mountsAfterStepDown() {
-        Map<NextStart, List<String>> users = new LinkedHashMap<>();
-        assessment
-                .mounts()
-                .forEach(a ->
-                        users.computeIfAbsent(a.next(), _ -> new ArrayList<>())
-                                .add(a.location().seenFrom(snapshot.namespace())));
-        List<String> unregistered =
-                users.entrySet().stream()
-                        .filter(e -> e.getKey() instanceof NextStart.NoRow)
-                        .flatMap(e -> e.getValue().stream())
-                        .toList();
-        if (!unregistered.isEmpty()) {
-            found.warn(
-                    RiskKind.NODE_RESTARTS,
-                    Code.SUCCESSOR_CANNOT_START,
-                    "The next active node can’t start %s: the version isn’t in the catalog."
-                            .formatted(Plurals.some(unregistered)));
-        }
-        snapshot.databases()
-                .known()
-                .orElse(Databases.NONE)
-                .connections()
-                .forEach(c ->
-                        users.computeIfAbsent(c.next(snapshot.catalog()), _ -> new ArrayList<>())
-                                .add(c.label()));
-        List<String> standbys =
-                new RunningNodes(snapshot)
-                        .all().stream().filter(n -> !n.active()).map(Node::name).toList();
-        users.forEach((next, names) -> {
-            Optional<SharedFiles.Doubt> doubt = assessment.files().doubt(next);
-            if (doubt.isPresent()) {
-                found.warn(
-                        RiskKind.NODE_RESTARTS,
-                        Code.SUCCESSOR_CANNOT_START,
-                        "The next active node may not start %s: %s."
-                                .formatted(Plurals.some(names), doubt.get().why()));
-            } else if (next instanceof NextStart.Row(Plugin row, _)
-                    && !assessment.files().rivals(row).isEmpty()
-                    && !standbys.isEmpty()) {
-                found.warn(
-                        RiskKind.NODE_RESTARTS,
-                        new Check(
-                                Check.Level.WARNING,
-                                Code.SHARED_FILE,
-                                standbys,
-                                FileChecks.makeSure(standbys, row),
-                                new StandbyFiles(snapshot, found).comparison(plan, row)));
-            }
-        });
     }
 
     private void reload() {

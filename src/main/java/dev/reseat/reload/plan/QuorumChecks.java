@@ -1,5 +1,6 @@
 package dev.reseat.reload.plan;
 
+import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.FailoverCandidates;
 import dev.reseat.reload.PlannedMount;
@@ -10,11 +11,15 @@ import dev.reseat.reload.RunningNodes;
 import dev.reseat.reload.Step;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.snapshot.Raft;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Checks what a bad plugin can do to a cluster whose standbys can crash.
 record QuorumChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
@@ -45,13 +50,41 @@ record QuorumChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) 
                                     Code.NOT_NODE_BY_NODE,
                                     "Node by node is safer, but %s.".formatted(why)));
         }
-        if (standbys && plan.everywhere()) {
-            mayStop(
-                    "The whole cluster can stop: if the plugin fails on the standbys, one write to its mount crashes them all.");
-        } else if (standbys && needsEachVoter(running.all())) {
-            mayStop(
-                    "The whole cluster can stop: it has no voter to spare, and a standby on which the plugin fails can crash.");
+        if (!standbys) {
+            return;
         }
+        boolean noSpare = needsEachVoter(running.all());
+        boolean harms = noSpare && !plan.choice().goesBack() && risksWorkingVoter(running.all());
+        if (plan.everywhere() && !harms) {
+            mayStop(
+                    "The whole cluster can stop: if the plugin fails on the standbys, one write to its mount crashes them all.",
+                    false);
+        } else if (noSpare) {
+            mayStop(
+                    "The whole cluster can stop: it has no voter to spare, and a standby on which the plugin fails can crash.",
+                    harms);
+        }
+    }
+
+    /// Returns true if the plan reloads a mount on a voting standby where it isn't down yet. Unseen nodes have their own question.
+    private boolean risksWorkingVoter(List<Node> running) {
+        Set<MountLocation> mounts =
+                plan.mounts().stream()
+                        .filter(PlannedMount::external)
+                        .map(plan::locate)
+                        .collect(Collectors.toSet());
+        return running.stream()
+                .filter(node -> !node.active() && votes(node))
+                .filter(node ->
+                        plan.nodes().stream().anyMatch(n -> n.is(node) && n.unseen() == null))
+                .anyMatch(node -> !downAt(node).containsAll(mounts));
+    }
+
+    private Set<MountLocation> downAt(Node node) {
+        return snapshot.external().rows().stream()
+                .filter(row -> row.node().equals(node.asked()) && !row.down().isEmpty())
+                .map(ExternalMounts.Row::mount)
+                .collect(Collectors.toSet());
     }
 
     private boolean planned(Node node) {
@@ -66,8 +99,9 @@ record QuorumChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) 
                 && step.mounts().equals(plan.steps().get(step.number() - 1).mounts());
     }
 
-    private void mayStop(String text) {
-        found.warn(RiskKind.CLUSTER_STOPS, Code.CLUSTER_MAY_STOP, text);
+    private void mayStop(String text, boolean needsOverride) {
+        found.warn(
+                RiskKind.CLUSTER_STOPS, Check.ofHarm(Code.CLUSTER_MAY_STOP, text, needsOverride));
     }
 
     /// Returns true if the quorum ends with one more standby. If raft can't be read, each listed node counts as a voter.

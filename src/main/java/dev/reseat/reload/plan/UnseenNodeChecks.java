@@ -89,7 +89,8 @@ record UnseenNodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
                     Code.UNSEEN_NODES,
                     names,
                     "Let Reseat send your token to %s. Without that, it may miss a failure there and continue."
-                            .formatted(Plurals.some(names.stream().sorted().toList())));
+                                    .formatted(Plurals.some(names.stream().sorted().toList()))
+                            + quorum());
         } else if (!unseen.isEmpty()) {
             List<String> names = List.copyOf(unseen.keySet());
             Set<String> reasons = new LinkedHashSet<>(unseen.values());
@@ -131,7 +132,13 @@ record UnseenNodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
     }
 
     private void add(List<String> nodes, String text) {
-        found.warn(RiskKind.UNSEEN, Code.UNSEEN_NODES, nodes, text);
+        found.warn(RiskKind.UNSEEN, Code.UNSEEN_NODES, nodes, text + quorum());
+    }
+
+    /// Accepting unseen nodes is then the only question that the user gets about the quorum. [QuorumChecks] has run before.
+    private String quorum() {
+        boolean atStake = found.all().stream().anyMatch(c -> c.code() == Code.CLUSTER_MAY_STOP);
+        return atStake ? " A failure on a standby can cost the cluster its quorum." : "";
     }
 
     /// A route that leads elsewhere, refuses the token or lacks its CA has a cure of its own.

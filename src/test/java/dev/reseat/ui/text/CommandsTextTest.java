@@ -118,7 +118,7 @@ class CommandsTextTest {
                         Optional.empty(),
                         commands);
         NextStep step = new NextStep(kind, List.of(), ReloadScope.LOCAL, List.of(), null);
-        NextSteps.Offer offer = new NextSteps.Offer(step, List.of(manual), false, false);
+        NextSteps.Offer offer = new NextSteps.Offer(step, List.of(manual), false, List.of());
         return CommandsText.ofStep(
                 manual,
                 new NextSteps(new Recommendation.Plan(step), List.of(offer), List.of(), List.of()),

@@ -772,7 +772,7 @@ public class RunCardsTest {
         NextStep step =
                 new NextStep(
                         kind, List.of(MountPath.auth("corp")), ReloadScope.GLOBAL, List.of(), null);
-        return new NextSteps.Offer(step, List.of(before), false, false);
+        return new NextSteps.Offer(step, List.of(before), false, List.of());
     }
 
     @Test

@@ -1,0 +1,149 @@
+package dev.reseat.session;
+
+import static dev.reseat.session.AdvisedCluster.kinds;
+import static dev.reseat.session.AdvisedCluster.overrides;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.reseat.cli.CommandUser;
+import dev.reseat.cli.PrintedSteps;
+import dev.reseat.fakes.Example;
+import dev.reseat.fakes.LivingCluster.Program;
+import dev.reseat.fakes.Plans;
+import dev.reseat.reload.Check.Code;
+import dev.reseat.reload.Pace;
+import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.adviser.ManualStep;
+import dev.reseat.reload.adviser.NextSteps;
+import dev.reseat.vault.plugins.MountPath;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Plans that may take down what works need an override, and advice announces that.
+class KnownHarmTest {
+    private static final String MOUNT = "docs-0/";
+
+    private static AdvisedCluster withoutSpareVoter() {
+        AdvisedCluster site = new AdvisedCluster(Example.BAO_2_7, 1);
+        site.cluster.seal("bao-2");
+        return site;
+    }
+
+    /// The sealed node has advice of its own.
+    private static NextSteps adviceForMount(AdvisedCluster site) {
+        Session session = site.session();
+        return session.advice(session.read(), true).getFirst().steps();
+    }
+
+    @Test
+    void aWayBackNeedsNoSpareVoter() {
+        AdvisedCluster site = withoutSpareVoter();
+        ReloadPlan move = site.planFor(MOUNT, Plans.NEW, "bao-0", "bao-1");
+        ReloadChoice back =
+                new ReloadChoice(
+                        new ReloadTarget.OfMounts(List.of(new MountPath(MOUNT))),
+                        ReloadScope.LOCAL,
+                        Pace.CAREFUL,
+                        move.choice().nodes(),
+                        Plans.NEW.version(),
+                        false,
+                        ReloadChoice.Pinning.KEEP);
+
+        assertEquals(List.of(Code.CLUSTER_MAY_STOP), overrides(move));
+        assertEquals(List.of(), overrides(site.session().plan(back)));
+    }
+
+    @Test
+    void aRepairOfWhatIsDownOnTheStandbyNeedsNoSpareVoter() {
+        AdvisedCluster site = withoutSpareVoter();
+        site.cluster.loseOldProgram("bao-1");
+        site.cluster.registerAll();
+
+        ReloadPlan repair = site.plan(adviceForMount(site).blue().orElseThrow());
+
+        assertTrue(repair.says(Code.CLUSTER_MAY_STOP));
+        assertEquals(List.of(), overrides(repair));
+    }
+
+    @Test
+    void aDueReloadWaitsForTheVoterThatIsAway() {
+        AdvisedCluster site = withoutSpareVoter();
+        site.cluster.tune(MOUNT, Plans.NEW.version());
+
+        NextSteps steps = adviceForMount(site);
+
+        assertEquals(Optional.empty(), steps.blue());
+        assertEquals(List.of(ManualStep.Kind.RESTART_SERVER), kinds(steps.first()));
+        assertEquals(List.of("bao-2"), steps.first().getFirst().nodes());
+    }
+
+    @Test
+    void aClusterOfTwoHearsOfTheOverrideBeforeItsCommandIsRefused(@TempDir Path folder) {
+        AdvisedCluster site = new AdvisedCluster(Example.BAO_2_7, 1);
+        site.cluster.unlist("bao-2");
+        site.cluster.tune(MOUNT, Plans.NEW.version());
+
+        PrintedCommand due =
+                PrintedCommand.of(
+                                new CommandUser(folder)
+                                        .run(host -> PrintedSteps.ofStatus(host, site.session())))
+                        .getFirst();
+
+        assertTrue(due.recommended());
+        assertEquals(List.of(ManualStep.Kind.REMOVE_OBSTACLE), kinds(due.before()));
+        assertEquals(List.of("CLUSTER_MAY_STOP"), due.accept());
+    }
+
+    @Test
+    void aStepDownNeedsAnOverrideOnceAMountThatWorksHasLeftTheCatalog() {
+        AdvisedCluster site = new AdvisedCluster(Example.VAULT_1_20, 1);
+        assertEquals(List.of(), overrides(stepDown(site)));
+
+        site.cluster.unregister(Plans.OLD);
+        assertEquals(List.of(Code.SUCCESSOR_CANNOT_START), overrides(stepDown(site)));
+
+        site.cluster.bringBack("bao-0");
+        assertEquals(List.of(), overrides(stepDown(site)), "it is down already");
+    }
+
+    @Test
+    void aStepDownNeedsAnOverrideOnceAConnectionHasLeftTheCatalog() {
+        AdvisedCluster site = new AdvisedCluster(Example.VAULT_1_20, 1);
+        site.cluster.addConnection("ledger", Plans.NEW);
+        assertEquals(List.of(), overrides(stepDown(site)));
+
+        site.cluster.unregister(Plans.NEW);
+
+        assertEquals(List.of(Code.SUCCESSOR_CANNOT_START), overrides(stepDown(site)));
+    }
+
+    private static ReloadPlan stepDown(AdvisedCluster site) {
+        return site.session().plan(ChoiceBuilder.of(new ReloadTarget.ActiveNode()));
+    }
+
+    @Test
+    void aGlobalReloadNeedsAnOverrideWhileAnotherMountWorksOnAStandbyWithoutItsFile() {
+        AdvisedCluster site = new AdvisedCluster(Example.BAO_2_7, 2);
+        site.cluster.showPrograms();
+        site.cluster.tune("docs-1/", Plans.NEW.version());
+        List.of("bao-0", "bao-1", "bao-2").forEach(site.cluster::bringBack);
+        ReloadChoice global =
+                new ReloadChoice(
+                        new ReloadTarget.OfMounts(List.of(new MountPath(MOUNT))),
+                        ReloadScope.GLOBAL,
+                        Pace.CAREFUL);
+        assertEquals(List.of(), overrides(site.session().plan(global)));
+
+        site.cluster.with(Program.MISSING, "bao-1");
+        assertEquals(List.of(Code.STANDBY_MAY_RESTART), overrides(site.session().plan(global)));
+
+        site.cluster.bringBack("bao-1");
+        assertEquals(List.of(), overrides(site.session().plan(global)), "it is down already");
+    }
+}
