@@ -448,6 +448,9 @@ final class MarkdownReport {
     }
 
     private void requests() {
+        if (plan.keepsEntry()) {
+            return;
+        }
         out.heading(2, "Requests");
         if (plan.steps().stream().anyMatch(this::sentWithoutId)) {
             out.paragraph(FIND);

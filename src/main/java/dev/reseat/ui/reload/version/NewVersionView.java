@@ -84,6 +84,9 @@ public final class NewVersionView extends Overlay {
     private final Label reading = PanelWidgets.words("", "muted");
     private final CardStack cards = new CardStack("reload-part", this::requestFocus);
 
+    /// Stays in view with the box that it explains, while the form scrolls.
+    private final CardStack sameVersion = new CardStack("reload-part", this::requestFocus);
+
     public NewVersionView(NewVersionModel model) {
         super("new-version", model::close);
         this.model = model;
@@ -124,6 +127,7 @@ public final class NewVersionView extends Overlay {
                         title,
                         place,
                         body,
+                        sameVersion,
                         erase,
                         name,
                         PanelWidgets.row(
@@ -145,7 +149,7 @@ public final class NewVersionView extends Overlay {
         version.textProperty().subscribe(this::followVersion);
         model.release().stateProperty().addListener((_, _, now) -> showRelease(now));
         erase.setId("version-erase");
-        erase.setWrapText(true);
+        sameVersion.setMinHeight(USE_PREF_SIZE);
         erase.selectedProperty().bindBidirectional(model.erasesProperty());
         model.erasesProperty().subscribe(() -> showState());
         // The consent is for the variables that the user has seen named.
@@ -208,6 +212,7 @@ public final class NewVersionView extends Overlay {
             options.open(false);
             shipped.show(List.of());
             cards.show(List.of());
+            sameVersion.show(List.of());
             close();
             return;
         }
@@ -366,12 +371,7 @@ public final class NewVersionView extends Overlay {
         // In a low window, the card needs the room.
         Visibility.show(about, !shipped.isVisible() || way.declared() || model.simulated());
         List<Card> all = new ArrayList<>(mistakes(form, step));
-        List<HistoryCheck> dropped = plan.map(model::historyChecks).orElse(List.of());
-        dropped.forEach(check ->
-                all.add(
-                        Card.framed("version-dropped", Tone.DANGER, "")
-                                .with(new TextLine(TextLine.Mark.BAD, check.text()))));
-        Visibility.show(erase, keeps || !dropped.isEmpty() || erase.isSelected());
+        showSameVersion(plan);
         Card steps = new StepsCard(model.steps(form), !way.declared()).card();
         // A warning about a block comes before the block. A plan is about the last step.
         all.addAll(way.declared() ? showDeclaration(form) : List.of());
@@ -408,8 +408,22 @@ public final class NewVersionView extends Overlay {
                         keeps ? "version.declare.use" : action,
                         model.problem(form).isPresent() ? "" : form.listedVersion()));
         register.setDisable(sends || model.approval(form, name.input().getText()).isEmpty());
-        return plan.map(p -> keeps ? List.of(unchanged(p)) : PlanCards.all(p, saidAbove(p)))
-                .orElse(List.of());
+        return plan.filter(_ -> !keeps).map(p -> PlanCards.all(p, saidAbove(p))).orElse(List.of());
+    }
+
+    /// Says that nothing is sent, or which variables would be lost, and offers to erase them.
+    private void showSameVersion(Optional<ReloadPlan> plan) {
+        List<Card> said = new ArrayList<>();
+        if (keepsEntry(plan)) {
+            said.add(unchanged(plan.orElseThrow()));
+        }
+        for (HistoryCheck dropped : plan.map(model::historyChecks).orElse(List.of())) {
+            said.add(
+                    Card.framed("version-dropped", Tone.DANGER, "")
+                            .with(new TextLine(TextLine.Mark.BAD, dropped.text())));
+        }
+        sameVersion.show(said);
+        Visibility.show(erase, !said.isEmpty() || erase.isSelected());
     }
 
     private static boolean keepsEntry(Optional<ReloadPlan> plan) {
