@@ -101,6 +101,25 @@ class KnownHarmTest {
     }
 
     @Test
+    void aWayBackThatIsPrintedAsAMoveAnnouncesTheOverrideOfAMove(@TempDir Path folder) {
+        AdvisedCluster site = withoutSpareVoter();
+        site.cluster.unregister(Plans.OLD);
+        Session session = site.session();
+
+        PrintedCommand back =
+                PrintedCommand.of(
+                                new CommandUser(folder)
+                                        .run(host -> PrintedSteps.ofStatus(host, session)))
+                        .getFirst();
+
+        assertEquals("GO_BACK", back.kind());
+        assertEquals(
+                List.of(Code.CLUSTER_MAY_STOP),
+                overrides(session.plan(back.choice(session, List.of()).orElseThrow())));
+        assertEquals(List.of("CLUSTER_MAY_STOP"), back.accept());
+    }
+
+    @Test
     void aStepDownNeedsAnOverrideOnceAMountThatWorksHasLeftTheCatalog() {
         AdvisedCluster site = new AdvisedCluster(Example.VAULT_1_20, 1);
         assertEquals(List.of(), overrides(stepDown(site)));

@@ -95,7 +95,18 @@ final class Objections {
                 against,
                 new Preparations(s, planner).of(step, plan),
                 plan.checks().stream().anyMatch(Objections::cannotStart),
-                Overrides.of(plan));
+                Overrides.of(asCommand(step, plan)));
+    }
+
+    /// A way back that undoes no run has a move as its command, and only a way back needs no voter to spare.
+    private ReloadPlan asCommand(FollowUp step, ReloadPlan plan) {
+        if (plan.says(Check.Code.CLUSTER_MAY_STOP)
+                && step instanceof NextStep back
+                && back.version() != null
+                && StateRules.otherVersion(s).contains(back)) {
+            return planner.plan(NextStep.move(back.mounts(), back.version(), s.now().snapshot()));
+        }
+        return plan;
     }
 
     /// Objects to all other steps if the user should give the version up. That needs a way back without an objection.
