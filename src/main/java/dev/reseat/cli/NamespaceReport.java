@@ -57,7 +57,7 @@ record NamespaceReport(Invocation call, ClusterOptions where, Connection on) {
             case CANNOT_SAVE -> "a mount can’t save";
             case NOT_IN_CATALOG -> "a mount’s version isn’t in the catalog";
             case FILE_REPLACED -> "a mount’s file may be replaced";
-            case NODE_DOWN, UNREAD -> "a mount may not work";
+            case CONNECTION_CANNOT_START, NODE_DOWN, UNREAD -> "a mount may not work";
         };
     }
 }

@@ -115,6 +115,8 @@ final class StatusDocument {
                     case MountState.NeedsReload s -> Map.entry("NEEDS_RELOAD", s.why());
                     case MountState.LastReloadFailed s -> Map.entry("LAST_RELOAD_FAILED", s.why());
                     case MountState.NoCatalogRow s -> Map.entry("NOT_IN_CATALOG", s.why());
+                    case MountState.ConnectionCannotStart s ->
+                            Map.entry("CONNECTION_CANNOT_START", s.why());
                     case MountState.FileReplaced s -> Map.entry("FILE_REPLACED", s.why());
                     case MountState.Down s -> Map.entry("DOWN", s.why());
                     case MountState.CannotSave s -> Map.entry("CANNOT_SAVE", s.why());

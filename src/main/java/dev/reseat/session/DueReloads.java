@@ -28,7 +28,7 @@ public final class DueReloads {
             case UNREAD -> true;
             case DOWN -> now.down() > 0;
             case DUE -> now.mounts().stream().anyMatch(now::onlyRestartHelps);
-            case NOT_IN_CATALOG -> skipsDueConnection(now);
+            case NOT_IN_CATALOG, CONNECTION_CANNOT_START -> skipsDueConnection(now);
             default -> false;
         };
     }

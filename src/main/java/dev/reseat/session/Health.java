@@ -9,6 +9,7 @@ import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Balancing;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.Node;
@@ -34,6 +35,8 @@ public record Health(Assessment now) {
         NOT_IN_CATALOG,
         /// The file of the version that a mount or database connection starts next may hold another build.
         FILE_REPLACED,
+        /// A reading of a database connection shows that it can't start its plugin.
+        CONNECTION_CANNOT_START,
         /// A node is sealed, or neither Reseat nor the active node hears from it.
         NODE_DOWN,
         /// Mounts may be down or due without Reseat seeing it.
@@ -91,6 +94,9 @@ public record Health(Assessment now) {
             case FILE_REPLACED ->
                     now.mounts().stream()
                             .anyMatch(a -> a.state() instanceof MountState.FileReplaced);
+            case CONNECTION_CANNOT_START ->
+                    now.mounts().stream()
+                            .anyMatch(a -> a.state() instanceof MountState.ConnectionCannotStart);
             case NODE_DOWN -> !nodesDown().isEmpty();
             case UNREAD -> unknown().stream().anyMatch(gap -> !gap.expected());
         };
@@ -99,6 +105,12 @@ public record Health(Assessment now) {
     /// Names the nodes that are sealed or stopped, also those that only the storage or the history still knows.
     public List<String> nodesDown() {
         return ExpectedNodes.absent(now);
+    }
+
+    /// Returns true if the namespace has database connections, or may have. No reading tries their logins.
+    public boolean hasDatabaseLogins() {
+        Databases databases = now.snapshot().databases().known().orElse(Databases.NONE);
+        return !databases.connections().isEmpty() || !databases.closed().isEmpty();
     }
 
     /// Warns of writes if a mount is down on a standby that they can crash.

@@ -148,7 +148,7 @@ class FailedConnectionTest {
         assertEquals(List.of(Health.Concern.LAST_RELOAD_FAILED), new Health(now).concerns());
         String state = now.mount(ENGINE).orElseThrow().state().toString();
         assertTrue(
-                state.contains("Its connection payroll went down on bao-0")
+                state.contains("Its connection payroll couldn’t open on bao-0")
                         && state.contains(CAUSE),
                 state);
     }

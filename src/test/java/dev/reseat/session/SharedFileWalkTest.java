@@ -566,7 +566,11 @@ class SharedFileWalkTest {
                 return stayWith(compared, Example.build(removal.group(1)));
             }
             if (compared != null) {
-                put(compared);
+                if (!put(compared) && manual.text().contains("move the connection")) {
+                    cluster.register(OLD);
+                    send(move(OLD.version()));
+                    return false;
+                }
             } else if (manual.kind() == ManualStep.Kind.RESTART_SERVER) {
                 restart(SeededDay.NODES.stream().filter(manual.text()::contains).toList());
             } else if (manual.text().contains("Move it along") && setTo().size() > 1) {

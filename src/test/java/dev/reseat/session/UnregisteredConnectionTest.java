@@ -64,6 +64,10 @@ class UnregisteredConnectionTest {
         return new Health(rig.session().read()).concerns();
     }
 
+    private static DatabaseConnection running(String version) {
+        return new DatabaseConnection(ENGINE, "main", "pg", GONE, version);
+    }
+
     private NextSteps advice() {
         Session session = rig.session();
         return session.advice(session.read(), true).getFirst().steps();
@@ -175,7 +179,7 @@ class UnregisteredConnectionTest {
         MountState state = rig.session().read().mount(ENGINE).orElseThrow().state();
         assertTrue(
                 state instanceof MountState.NoCatalogRow(String why)
-                        && why.contains("main went down"));
+                        && why.contains("main couldn’t open"));
 
         Plugin again = new Plugin(PluginType.DATABASE, "pg", Plans.OLD, false, "");
         rig.databases(new Catalog(List.of(again, NEWER), List.of()), MAIN);
@@ -185,15 +189,18 @@ class UnregisteredConnectionTest {
     @Test
     void aPinWins() {
         Catalog.Pin pin = new Catalog.Pin(PluginType.DATABASE, "pg", Plans.NEW.version());
-        assertEquals(List.of(), concerns(new Catalog(List.of(NEWER), List.of(pin)), MAIN));
+        assertEquals(
+                List.of(),
+                concerns(new Catalog(List.of(NEWER), List.of(pin)), running(Plans.NEW.version())));
     }
 
     @Test
     void whatIsUnreadProvesNothing() {
-        assertEquals(List.of(), concerns(Catalog.withoutPins(List.of(NEWER), "denied"), MAIN));
+        assertEquals(
+                List.of(), concerns(Catalog.withoutPins(List.of(NEWER), "denied"), running(GONE)));
         assertEquals(List.of(), concerns(CATALOG, DatabaseConnection.named(ENGINE, "main")));
         rig.shown = s -> s.withCatalog(new Part.Awaited<>());
-        assertEquals(List.of(), concerns(CATALOG, MAIN));
+        assertEquals(List.of(), concerns(CATALOG, running(GONE)));
     }
 
     @Test

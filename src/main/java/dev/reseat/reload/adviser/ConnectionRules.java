@@ -9,15 +9,21 @@ import dev.reseat.reload.advice.NextConnectionMove;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.advice.Repair;
+import dev.reseat.reload.plan.FileChecks;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.text.Plurals;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
+import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.SharedFiles;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -93,6 +99,7 @@ public final class ConnectionRules {
                                         .filter(f -> f.run().equals(plan.id().value()))
                                         .map(f -> f.mount().path()))
                         .flatMap(paths -> paths)
+                        .filter(engine -> !awaitsCure(engine, s.now()))
                         .distinct()
                         .toList();
         List<PlannedNode> nodes = plan.choice().nodes().isEmpty() ? List.of() : plan.nodes();
@@ -104,6 +111,51 @@ public final class ConnectionRules {
                 .<FollowUp>map(
                         some -> new NextStep(Kind.RETRY, some, plan.choice().scope(), nodes, null))
                 .toList();
+    }
+
+    /// Names the cure of connections that a reading has failed to open. They need no reload, which would close the others too.
+    static List<ManualStep> cures(Situation s) {
+        ClusterSnapshot snapshot = s.now().snapshot();
+        Set<MountPath> engines =
+                s.mounts().stream()
+                        .map(a -> a.mount().path())
+                        .filter(engine -> awaitsCure(engine, s.now()))
+                        .collect(Collectors.toSet());
+        Map<NextStart, List<String>> byBuild = new LinkedHashMap<>();
+        for (DatabaseConnection c :
+                snapshot.databases()
+                        .known()
+                        .orElse(Databases.NONE)
+                        .cannotStart(snapshot.traits())) {
+            if (engines.contains(c.engine())) {
+                byBuild.computeIfAbsent(c.next(snapshot.catalog()), _ -> new ArrayList<>())
+                        .add(c.label());
+            }
+        }
+        return byBuild.entrySet().stream()
+                .map(e -> cure(e.getKey(), e.getValue(), snapshot))
+                .toList();
+    }
+
+    private static ManualStep cure(
+            NextStart build, List<String> connections, ClusterSnapshot snapshot) {
+        String cause =
+                "Request credentials from %s: the error names the cause. Remove that on all nodes, and don’t reload the engine, which would close its working connections."
+                        .formatted(Plurals.some(connections));
+        if (!(build instanceof NextStart.Row(Plugin row, _))) {
+            return new ManualStep(ManualStep.Kind.REMOVE_CAUSE, cause);
+        }
+        return new ManualStep(
+                ManualStep.Kind.CHECK_FILES,
+                "%s Most often, the file isn’t %s as registered. Then put that build back. If the other build is wanted, register it, and move the connection if its version differs."
+                        .formatted(cause, row.fullName()),
+                FileChecks.comparison(snapshot, row));
+    }
+
+    private static boolean awaitsCure(MountPath engine, Assessment now) {
+        return now.mount(engine)
+                .filter(a -> a.state() instanceof MountState.ConnectionCannotStart)
+                .isPresent();
     }
 
     private static boolean lacksVersion(MountPath engine, Assessment now) {

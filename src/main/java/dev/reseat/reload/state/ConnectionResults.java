@@ -268,11 +268,12 @@ public record ConnectionResults(
                 "of a builtin plugin opens when it is next used, and wasn’t tried.",
                 "of builtin plugins open when they are next used, and weren’t tried.",
                 sentences);
+        sentences.addAll(untriedSentences());
         return String.join(" ", sentences);
     }
 
     /// Counts the connections that show no trouble but got no reset, as sentences with the reasons.
-    private String untriedSentences() {
+    private List<String> untriedSentences() {
         Map<String, Integer> byReason = new LinkedHashMap<>();
         Stream.concat(in(State.STARTS).stream(), in(State.BUILTIN).stream())
                 .filter(r -> !r.words().isEmpty())
@@ -293,7 +294,7 @@ public record ConnectionResults(
         if (others > 0) {
             sentences.add(untried(others, "more connection") + ".");
         }
-        return String.join(" ", sentences);
+        return sentences;
     }
 
     private static String untried(int count, String noun) {
@@ -340,8 +341,7 @@ public record ConnectionResults(
         }
         if (!down.isEmpty() && rules.doubtsCauseOfDownConnection()) {
             remarks.add(
-                    new Remark(
-                            Remark.Topic.CONNECTIONS,
+                    Remark.other(
                             "%s couldn’t open after the reload, and may have been down before."
                                     .formatted(
                                             down.size() == 1
@@ -350,9 +350,6 @@ public record ConnectionResults(
         }
         remarks.add(new Remark(Remark.Topic.CONNECTIONS, openSentences()));
         remarks.add(new Remark(Remark.Topic.CONNECTIONS, fineSentences()));
-        if (!untriedSentences().isEmpty()) {
-            remarks.add(new Remark(Remark.Topic.UNCHECKED, untriedSentences()));
-        }
         if (worse) {
             return new Verdict(
                     Verdict.Word.PARTIAL,

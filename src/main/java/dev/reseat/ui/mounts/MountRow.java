@@ -74,7 +74,9 @@ public record MountRow(
                         List.of()),
                 connection,
                 next,
-                failure.map(MountBadge::ofConnection).orElse(null),
+                failure.map(MountBadge::ofConnection)
+                        .or(() -> MountBadge.ofConnection(connection, now.snapshot().traits()))
+                        .orElse(null),
                 namespace,
                 names);
     }
@@ -191,6 +193,7 @@ public record MountRow(
                     MountState.LastReloadFailed _,
                     MountState.Down _,
                     MountState.CannotSave _,
+                    MountState.ConnectionCannotStart _,
                     MountState.Differs _,
                     MountState.Unanswered _,
                     MountState.Doubted _,

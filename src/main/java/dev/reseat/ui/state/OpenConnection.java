@@ -75,6 +75,10 @@ public record OpenConnection(
                                 "shell.fileReplaced",
                                 concerns.contains(Health.Concern.FILE_REPLACED) ? 1 : 0,
                                 Tone.DANGER),
+                        problem(
+                                "shell.connectionCannotStart",
+                                concerns.contains(Health.Concern.CONNECTION_CANNOT_START) ? 1 : 0,
+                                Tone.DANGER),
                         problem("shell.nodes.unhealthy", unhealthy, Tone.DANGER),
                         problem("shell.due", now.due(), Tone.ATTENTION),
                         problem("shell.unknown", now.unanswered().size(), Tone.NEUTRAL))

@@ -1,8 +1,11 @@
 package dev.reseat.ui.text;
 
+import dev.reseat.reload.ConnectionResult;
 import dev.reseat.text.Plurals;
+import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.MountState;
+import dev.reseat.vault.traits.ServerTraits;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,6 +26,11 @@ public final class MountBadge {
                             s.why());
             case MountState.NoCatalogRow s ->
                     badge(Messages.text("mounts.state.noCatalogRow"), Tone.DANGER, s.why());
+            case MountState.ConnectionCannotStart s ->
+                    badge(
+                            Messages.text("mounts.state.connectionCannotStart"),
+                            Tone.DANGER,
+                            s.why());
             case MountState.Down s ->
                     badge(
                             Messages.text(
@@ -58,6 +66,18 @@ public final class MountBadge {
                         failure.when(),
                         failure.errorForUser());
         return of(new MountState.LastReloadFailed(why, true)).orElseThrow();
+    }
+
+    /// Returns the badge of a database connection that a reading has failed to open. Empty for any other.
+    public static Optional<BadgeText> ofConnection(
+            DatabaseConnection connection, ServerTraits server) {
+        if (!connection.cannotStart(server)) {
+            return Optional.empty();
+        }
+        return badge(
+                ConnectionResult.State.CANNOT_START.shown(),
+                Tone.DANGER,
+                MountState.ConnectionCannotStart.of(List.of(connection.name())).why());
     }
 
     /// Counts the connections of an engine or a node whose failure stands. Empty if there are none.

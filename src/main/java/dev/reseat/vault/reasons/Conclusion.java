@@ -32,6 +32,7 @@ record Conclusion(Evidence e) {
             case MountState.Down _ -> adviceWhenDown();
             case MountState.CannotSave s -> s.why();
             case MountState.Differs d -> d.why();
+            case MountState.ConnectionCannotStart c -> c.why();
             case MountState.FileReplaced f -> f.why();
             case MountState.Doubted d -> d.why();
             case MountState.NoCatalogRow s when e.assessed().onlyConnectionLacksVersion() ->

@@ -235,6 +235,7 @@ final class ReasonSteps {
             case MountState.InOrder _,
                     MountState.NoCatalogRow _,
                     MountState.FileReplaced _,
+                    MountState.ConnectionCannotStart _,
                     MountState.Unknown _,
                     MountState.Unanswered _,
                     MountState.Doubted _,

@@ -87,6 +87,7 @@ public record Reasoning(String question, String answer, String quote, List<Reaso
             case MountState.Down _,
                     MountState.CannotSave _,
                     MountState.FileReplaced _,
+                    MountState.ConnectionCannotStart _,
                     MountState.Unanswered _,
                     MountState.Doubted _ ->
                     Optional.empty();
@@ -124,6 +125,7 @@ public record Reasoning(String question, String answer, String quote, List<Reaso
             case MountState.NoCatalogRow _ when e.assessed().onlyConnectionLacksVersion() ->
                     "Why can’t a connection open again?";
             case MountState.NoCatalogRow _ -> "Why would its next start fail?";
+            case MountState.ConnectionCannotStart _ -> "Why can’t a connection open?";
             case MountState.FileReplaced _ -> "Why could its next start fail?";
             case MountState.Unknown _, MountState.Unanswered _, MountState.Doubted _ ->
                     "Why is its state unknown?";

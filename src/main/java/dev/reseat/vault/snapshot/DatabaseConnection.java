@@ -3,7 +3,9 @@ package dev.reseat.vault.snapshot;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.traits.ServerTraits;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +59,16 @@ public record DatabaseConnection(
 
     public boolean reportsVersion() {
         return running != null && !running.isEmpty();
+    }
+
+    /// Returns true if the server has failed to open it for this reading. Vault from 1.16 then names no running version. That shows
+    /// only for a connection with a version of its own: any other may have opened without one, before its plugin got a pin.
+    public boolean cannotStart(ServerTraits server) {
+        return server.pins()
+                && !server.version().hidden()
+                && !version.isEmpty()
+                && !new PluginBuild(version, "").builtin()
+                && !reportsVersion();
     }
 
     /// Returns the version that it runs, or else the one that it would start.

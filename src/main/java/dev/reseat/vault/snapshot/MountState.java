@@ -1,5 +1,6 @@
 package dev.reseat.vault.snapshot;
 
+import dev.reseat.text.Plurals;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.Catalog;
@@ -28,6 +29,19 @@ public sealed interface MountState {
 
     /// Its next start will fail, or that of one of its database connections.
     record NoCatalogRow(String why) implements MountState {}
+
+    /// It is a database engine that works, but some of its connections can't open ([DatabaseConnection#cannotStart]).
+    ///
+    /// @param connections their names
+    record ConnectionCannotStart(List<String> connections, String why) implements MountState {
+        public static ConnectionCannotStart of(List<String> connections) {
+            String why =
+                    connections.size() == 1
+                            ? "The connection %s can’t start its plugin, so it issues no credentials."
+                            : "The connections %s can’t start their plugins, so they issue no credentials.";
+            return new ConnectionCannotStart(connections, why.formatted(Plurals.some(connections)));
+        }
+    }
 
     /// It works, but its file may hold another build, so that its next start would fail. See [SharedFiles].
     record FileReplaced(String why) implements MountState {}

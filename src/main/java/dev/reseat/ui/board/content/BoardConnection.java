@@ -10,13 +10,15 @@ import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.FailedReload;
+import dev.reseat.vault.traits.ServerTraits;
 import java.util.List;
 import java.util.Optional;
 
 /// A database connection on the board, below its engine.
 ///
 /// @param failure its failure, while that stands
-public record BoardConnection(DatabaseConnection connection, Optional<FailedReload> failure) {
+public record BoardConnection(
+        DatabaseConnection connection, Optional<FailedReload> failure, ServerTraits server) {
     public record Key(MountPath engine, String name) {}
 
     boolean failed() {
@@ -41,7 +43,9 @@ public record BoardConnection(DatabaseConnection connection, Optional<FailedRelo
 
     /// Its failure, or else the running or the configured version, if there is one.
     Optional<BadgeText> badge() {
-        return failure.map(MountBadge::ofConnection).or(this::version);
+        return failure.map(MountBadge::ofConnection)
+                .or(() -> MountBadge.ofConnection(connection, server))
+                .or(this::version);
     }
 
     private Optional<BadgeText> version() {

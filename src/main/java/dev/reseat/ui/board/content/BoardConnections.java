@@ -34,7 +34,7 @@ record BoardConnections(
         return new BoardConnections(
                 part,
                 part.known().map(Databases::connections).orElse(List.of()).stream()
-                        .map(c -> new BoardConnection(c, now.failureOf(c)))
+                        .map(c -> new BoardConnection(c, now.failureOf(c), now.snapshot().traits()))
                         .sorted(order)
                         .collect(Collectors.groupingBy(c -> c.connection().engine())),
                 part.known().map(Databases::closed).orElse(List.of()).stream()

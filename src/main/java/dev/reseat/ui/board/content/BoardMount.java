@@ -101,7 +101,10 @@ public record BoardMount(
         return switch (assessed.state()) {
             case MountState.InOrder _ -> setTo.orElse(build);
             case MountState.Unknown _ -> build == null ? state.orElse(null) : build;
-            case MountState.Down _, MountState.LastReloadFailed _ -> state.orElse(null);
+            case MountState.Down _,
+                    MountState.LastReloadFailed _,
+                    MountState.ConnectionCannotStart _ ->
+                    state.orElse(null);
             case MountState _ when assessed.onlyConnectionLacksVersion() -> state.orElse(null);
             case MountState _ when running == null || running.blank() -> state.orElse(null);
             case MountState _ -> state.map(badge -> withBuild(running, badge)).orElse(null);

@@ -80,6 +80,7 @@ public record MountNote(@Nullable Glyph glyph, BadgeText badge) {
                             MountState.CannotSave _,
                             MountState.LastReloadFailed _,
                             MountState.NoCatalogRow _,
+                            MountState.ConnectionCannotStart _,
                             MountState.FileReplaced _ ->
                             Glyph.BROKEN;
                     case MountState.NeedsReload _, MountState.Differs _ -> Glyph.DUE;
