@@ -16,6 +16,7 @@ import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.adviser.ConnectionRules;
 import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.reload.adviser.MountAdvice;
+import dev.reseat.reload.adviser.NeededOverride;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.state.Damage;
@@ -61,14 +62,14 @@ record NextCommands(
     /// Limits the mounts of a reload that no run has chosen. The next `status` names the others. A move has to be whole.
     private static final int LISTED = 50;
 
-    /// @param overrides true if the command is refused until the user adds an option, which a blind copy must not have
+    /// @param overrides the command is refused until the user adds these, which a blind copy must not have
     private record Next(
             String kind,
             String purpose,
             ShellCommand command,
             boolean recommended,
             List<ManualStep> before,
-            List<Check.Code> overrides) {
+            List<NeededOverride> overrides) {
         Next through(OtherNodeAddress detour) {
             detour.apply(command);
             return new Next(
@@ -226,7 +227,9 @@ record NextCommands(
                             .put("recommended", next.recommended())
                             .put("command", next.command().text());
             next.command().arguments().forEach(one.putArray("arguments")::add);
-            next.overrides().stream().map(Check.Code::name).forEach(one.putArray("accept")::add);
+            next.overrides().stream()
+                    .map(NeededOverride::name)
+                    .forEach(one.putArray("accept")::add);
             ArrayNode before = one.putArray("before");
             for (ManualStep act : next.before()) {
                 describe(before.addObject(), act, command(act));
@@ -238,11 +241,12 @@ record NextCommands(
         }
     }
 
-    private static String when(Check.Code override) {
+    private static String when(NeededOverride override) {
         return switch (override) {
             case DOWN_ON_STANDBYS -> "Once the clients are paused";
             case CLUSTER_MAY_STOP -> "To go on without a voter to spare";
-            default -> "To go on without the missing files";
+            case STANDBY_MAY_RESTART -> "To go on without the missing files";
+            case REHEARSAL_UNCLEAR -> "Once the sums agree on each node";
         };
     }
 

@@ -878,6 +878,11 @@ public final class Session {
             }
 
             @Override
+            public boolean needsComparedSums(ReloadPlan plan) {
+                return TrialRule.sumsToCompare(now, plan).isPresent();
+            }
+
+            @Override
             public ProgramFiles files(ReloadRun after, ReloadPlan repair) {
                 List<Trial> trials = known(repair.choice()).trials(repair, failures.known());
                 return answers.files(after, repair, trials);

@@ -19,6 +19,7 @@ import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.adviser.ManualStep;
+import dev.reseat.reload.adviser.NeededOverride;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.session.SeededDay.Trouble;
@@ -254,7 +255,7 @@ class AdviceLawsTest {
                         page.step().get().kind().name(),
                         day.session().plan(ChoiceBuilder.of(page.step().get(), Pace.CAREFUL)),
                         steps.recommended().orElseThrow().overrides().stream()
-                                .map(Check.Code::name)
+                                .map(NeededOverride::name)
                                 .toList());
             }
             if (page.checks() && (changed || shown.checkedAgain().isEmpty())) {
@@ -309,7 +310,14 @@ class AdviceLawsTest {
         /// @param announced the overrides that the advice has named
         private boolean send(String kind, ReloadPlan plan, List<String> announced)
                 throws Exception {
-            checkDefault(day.session(), plan, true);
+            Session session = day.session();
+            session.read();
+            checkDefault(session, plan, true);
+            require(
+                    Law.SENDABLE,
+                    session.historyChecks(plan).stream()
+                            .allMatch(c -> announced.contains(c.code().name())),
+                    "nothing has announced " + session.historyChecks(plan));
             boolean stops =
                     !plan.sendable()
                             || plan.checks().stream()

@@ -76,7 +76,9 @@ class AfterRevivalTest {
 
         site.cluster.lead("bao-1");
 
-        assertEquals(List.of(), afterReading(run).of(NextStep.Kind.STEP_DOWN));
+        NextSteps steps = afterReading(run);
+        assertEquals(List.of(), steps.of(NextStep.Kind.STEP_DOWN));
+        assertEquals(new Recommendation.Check(), steps.best());
     }
 
     @Test

@@ -16,8 +16,11 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.adviser.ManualStep;
+import dev.reseat.reload.adviser.NeededOverride;
 import dev.reseat.reload.adviser.NextSteps;
+import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.plugins.MountPath;
 import java.nio.file.Path;
 import java.util.List;
@@ -117,6 +120,22 @@ class KnownHarmTest {
                 List.of(Code.CLUSTER_MAY_STOP),
                 overrides(session.plan(back.choice(session, List.of()).orElseThrow())));
         assertEquals(List.of("CLUSTER_MAY_STOP"), back.accept());
+    }
+
+    @Test
+    void aWayBackToASharedFileAnnouncesItsQuestionAboutTheSums() throws Exception {
+        AdvisedCluster site = new AdvisedCluster(Example.BAO_2_7, 1);
+        site.cluster.putFile(Plans.NEW);
+        ReloadRun move = site.send(site.planFor(MOUNT, Plans.NEW, "bao-0", "bao-1", "bao-2"));
+        Session session = site.session();
+
+        NextSteps.Offer back =
+                session.nextSteps(session.series(move), session.read())
+                        .of(NextStep.Kind.GO_BACK)
+                        .getFirst();
+
+        assertTrue(session.sumsToCompare(site.plan(back)).isPresent());
+        assertEquals(List.of(NeededOverride.REHEARSAL_UNCLEAR), back.overrides());
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.adviser.ManualStep;
+import dev.reseat.reload.adviser.NeededOverride;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.NextSteps.Offer;
 import dev.reseat.vault.plugins.MountPath;
@@ -190,7 +191,7 @@ class OnlyWhatIsKnownTest {
                         .steps()
                         .blue()
                         .orElseThrow();
-        assertEquals(List.of(Check.Code.DOWN_ON_STANDBYS), repair.overrides());
+        assertEquals(List.of(NeededOverride.DOWN_ON_STANDBYS), repair.overrides());
         assertEquals(List.of(ManualStep.Kind.PAUSE_WRITES), kinds(repair.before()));
     }
 

@@ -1,6 +1,5 @@
 package dev.reseat.reload.adviser;
 
-import dev.reseat.reload.Check;
 import dev.reseat.reload.RunName;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.advice.FollowUp;
@@ -27,7 +26,10 @@ public record NextSteps(
     /// @param blocked true if a reading shows that these aren't done yet, because a node is stopped or lacks the program
     /// @param overrides those that its plan may still need after them
     public record Offer(
-            FollowUp step, List<ManualStep> before, boolean blocked, List<Check.Code> overrides) {
+            FollowUp step,
+            List<ManualStep> before,
+            boolean blocked,
+            List<NeededOverride> overrides) {
         public Offer {
             before = List.copyOf(before);
             overrides = List.copyOf(overrides);

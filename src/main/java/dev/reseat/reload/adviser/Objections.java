@@ -95,7 +95,7 @@ final class Objections {
                 against,
                 new Preparations(s, planner).of(step, plan),
                 plan.checks().stream().anyMatch(Objections::cannotStart),
-                Overrides.of(asCommand(step, plan)));
+                Overrides.of(asCommand(step, plan), planner));
     }
 
     /// A way back that undoes no run has a move as its command, and only a way back needs no voter to spare.
@@ -266,7 +266,7 @@ final class Objections {
     /// Returns true if a check knows that a program of the plan doesn't start. The other overrides are about what may happen.
     static boolean cannotStart(Check check) {
         return check.fails()
-                && !Overrides.ANNOUNCED.contains(check.code())
+                && Overrides.of(check).isEmpty()
                 && check.code() != Check.Code.FILE_REPLACED;
     }
 

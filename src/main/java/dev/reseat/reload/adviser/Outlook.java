@@ -123,6 +123,9 @@ record Outlook(Situation s, List<TriedStep> tried) {
         if (s.outage().isPresent() || (s.troubled() && s.unread().isPresent())) {
             return true;
         }
+        if (RepairRules.resultIsOutdated(s)) {
+            return true;
+        }
         // Another reading can't end such a failure, so `status` would recommend itself for ever.
         if (s.watched().isEmpty() && !down() && tried.stream().anyMatch(TriedStep::endsAdvice)) {
             return false;

@@ -6,23 +6,36 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.plan.ExpectedNodes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Announces the overrides of a step that can be recommended, so that no refusal surprises the user.
 final class Overrides {
 
-    /// These rule no step out. A manual step ends each, or makes it safe to accept.
-    static final List<Code> ANNOUNCED =
-            List.of(Code.DOWN_ON_STANDBYS, Code.CLUSTER_MAY_STOP, Code.STANDBY_MAY_RESTART);
-
     private Overrides() {}
 
     /// Lists those that a plan needs.
-    static List<Code> of(ReloadPlan plan) {
-        return plan.checks().stream()
-                .filter(c -> c.fails() && ANNOUNCED.contains(c.code()))
-                .map(Check::code)
-                .distinct()
-                .toList();
+    static List<NeededOverride> of(ReloadPlan plan, StepPlanner planner) {
+        Stream<NeededOverride> ofChecks =
+                plan.checks().stream().flatMap(check -> of(check).stream());
+        Stream<NeededOverride> sums =
+                planner.needsComparedSums(plan)
+                        ? Stream.of(NeededOverride.REHEARSAL_UNCLEAR)
+                        : Stream.empty();
+        return Stream.concat(ofChecks, sums).distinct().toList();
+    }
+
+    /// Returns empty for a check that needs no override, or whose override speaks against the step.
+    static Optional<NeededOverride> of(Check check) {
+        if (!check.fails()) {
+            return Optional.empty();
+        }
+        return switch (check.code()) {
+            case DOWN_ON_STANDBYS -> Optional.of(NeededOverride.DOWN_ON_STANDBYS);
+            case CLUSTER_MAY_STOP -> Optional.of(NeededOverride.CLUSTER_MAY_STOP);
+            case STANDBY_MAY_RESTART -> Optional.of(NeededOverride.STANDBY_MAY_RESTART);
+            default -> Optional.empty();
+        };
     }
 
     /// Adds the manual steps that spare the user an override.

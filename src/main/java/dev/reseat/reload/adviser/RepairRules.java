@@ -54,17 +54,8 @@ final class RepairRules {
                                 a.state() instanceof MountState.CannotSave
                                         || rows.contains(a.location()))
                         .map(a -> a.mount().path());
-        // The cells keep how the run ended, also after a restart or step-down has cured that.
         Stream<MountPath> seen =
-                s.watched().stream()
-                        .filter(run ->
-                                run.checkedAgain()
-                                        .filter(ReloadEvent.CheckedAgain::allWell)
-                                        .isEmpty())
-                        .filter(run -> run.cells().counts().failed() > 0)
-                        .flatMap(run -> run.placedCells().filter(p -> run.cannotSave(p.place())))
-                        .filter(p -> stillHolds(p, s))
-                        .map(p -> p.mount().path());
+                unsavedCells(s).filter(p -> stillHolds(p, s)).map(p -> p.mount().path());
         List<MountPath> unsaved = Stream.concat(seen, shown).distinct().toList();
         Optional<PlannedNode> active =
                 s.active().or(() -> s.watched().map(run -> PlannedNode.activeOf(run.nodes())));
@@ -74,6 +65,20 @@ final class RepairRules {
         return List.of(
                 new NextStep(
                         Kind.STEP_DOWN, unsaved, ReloadScope.LOCAL, List.of(active.get()), null));
+    }
+
+    /// The cells keep how the run ended, also after a restart or step-down has cured that.
+    private static Stream<ReloadRun.Placed> unsavedCells(Situation s) {
+        return s.watched().stream()
+                .filter(run ->
+                        run.checkedAgain().filter(ReloadEvent.CheckedAgain::allWell).isEmpty())
+                .filter(run -> run.cells().counts().failed() > 0)
+                .flatMap(run -> run.placedCells().filter(p -> run.cannotSave(p.place())));
+    }
+
+    /// Returns true if the result shows mounts that can't save, and only a check can tell that a failover has cured them.
+    static boolean resultIsOutdated(Situation s) {
+        return !s.checkedAgain() && unsavedCells(s).anyMatch(p -> !stillHolds(p, s));
     }
 
     /// A cell says nothing about another active node, or about a mount that has gone down there since.

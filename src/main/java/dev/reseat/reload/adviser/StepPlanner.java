@@ -10,6 +10,11 @@ public interface StepPlanner {
 
     ReloadPlan plan(FollowUp step);
 
+    /// Returns true if a plan is sent only once the user says that each node has the right file.
+    default boolean needsComparedSums(ReloadPlan plan) {
+        return false;
+    }
+
     /// Returns what the nodes of a repair have answered about its programs since a run.
     default ProgramFiles files(ReloadRun after, ReloadPlan repair) {
         return ProgramFiles.UNKNOWN;

@@ -1,8 +1,8 @@
 package dev.reseat.reload.adviser;
 
-import dev.reseat.reload.Check;
 import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.advice.NextStep;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -11,13 +11,13 @@ import java.util.stream.Stream;
 ///
 /// @param first the manual steps that it needs without any objection
 /// @param blocked true if a node is known not to start its program
-/// @param overrides those of [Overrides] that its plan needs now
+/// @param overrides those that its plan needs now
 record TriedStep(
         FollowUp step,
         List<Objection> objections,
         Preparations.Needed first,
         boolean blocked,
-        List<Check.Code> overrides) {
+        List<NeededOverride> overrides) {
 
     /// Creates a step that the user can't choose.
     static TriedStep withheld(FollowUp step, Objection why) {
@@ -74,11 +74,12 @@ record TriedStep(
     NextSteps.Offer offer() {
         boolean needsNode =
                 first.steps().stream().anyMatch(m -> m.kind() == ManualStep.Kind.RESTART_SERVER);
-        // Starting the node ends the others.
-        List<Check.Code> left =
-                overrides.stream()
-                        .filter(code -> !needsNode || code == Check.Code.STANDBY_MAY_RESTART)
-                        .toList();
+        List<NeededOverride> left = new ArrayList<>(overrides);
+        if (needsNode) {
+            // The start of that node ends these.
+            left.removeAll(
+                    List.of(NeededOverride.DOWN_ON_STANDBYS, NeededOverride.CLUSTER_MAY_STOP));
+        }
         return new NextSteps.Offer(step, before(), blocked || needsNode, left);
     }
 }
