@@ -61,7 +61,8 @@ record QuorumChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) 
                     false);
         } else if (noSpare) {
             mayStop(
-                    "The whole cluster can stop: it has no voter to spare, and a standby on which the plugin fails can crash.",
+                    "The whole cluster can stop: it has no voter to spare, and a standby on which the plugin fails can crash."
+                            + (harms ? " Bring back or add a voter first." : ""),
                     harms);
         }
     }

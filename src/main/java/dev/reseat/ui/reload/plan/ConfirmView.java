@@ -159,7 +159,7 @@ public final class ConfirmView extends Overlay {
         Visibility.show(unseen, mustAccept || plan.reporting().required());
         Visibility.show(sums, model.asksForSums(plan));
         guard.askFor(connection.filter(_ -> model.needsName(plan)));
-        action = harmless ? PlanSummary.brief(plan) : Messages.text("reload.action.anyway");
+        action = harmless ? PlanSummary.brief(plan) : PlanSummary.anyway(plan);
         PanelWidgets.emphasize(send, harmless ? "primary" : "danger-button");
         allow();
     }

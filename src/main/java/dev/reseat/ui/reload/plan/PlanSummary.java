@@ -140,9 +140,19 @@ public final class PlanSummary {
         }
         List<String> nodes =
                 plan.unseenNodeChecks().stream().flatMap(c -> c.nodes().stream()).toList();
-        return nodes.isEmpty()
-                ? Messages.text("reload.confirm.unseen.others")
-                : Messages.text("reload.confirm.unseen", RunSummary.named(nodes));
+        String question =
+                nodes.isEmpty()
+                        ? Messages.text("reload.confirm.unseen.others")
+                        : Messages.text("reload.confirm.unseen", RunSummary.named(nodes));
+        return plan.says(Check.Code.CLUSTER_MAY_STOP)
+                ? Messages.text("reload.confirm.unseen.quorum", question)
+                : question;
+    }
+
+    /// The label of the button that overrides known harm.
+    static String anyway(ReloadPlan plan) {
+        return Messages.text(
+                plan.stepsDown() ? "reload.action.stepDown.anyway" : "reload.action.anyway");
     }
 
     /// The names of the nodes, without those that somebody has to restart.

@@ -276,9 +276,7 @@ public final class PlanView extends VBox {
                 ? Messages.text("reload.review.nothing")
                 : Messages.text(
                         "reload.review",
-                        alarming
-                                ? Messages.text("reload.action.anyway")
-                                : PlanSummary.action(plan));
+                        alarming ? PlanSummary.anyway(plan) : PlanSummary.action(plan));
     }
 
     private Action cancel() {
