@@ -221,7 +221,11 @@ class BuiltinMountsTest {
 
         kill("cloud/");
 
-        assertEquals(new NextStart.NoRow("aws", ""), at(cluster.read(), "cloud/").next());
+        Assessment now = cluster.read();
+        assertEquals(new NextStart.NoRow("aws", ""), at(now, "cloud/").next());
+        String step = advice(now).steps().beforeCheck().getFirst().text();
+        assertTrue(
+                step.contains("no builtin aws") && step.contains("plugin that replaces it"), step);
     }
 
     @ParameterizedTest
