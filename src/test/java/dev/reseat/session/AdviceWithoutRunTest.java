@@ -205,6 +205,18 @@ class AdviceWithoutRunTest {
     }
 
     @Test
+    void aFirstLostAnswerAfterAnUnconfirmedReloadIsRetried() throws JournalException {
+        rig.record(rig.plan(BILLING), r -> r.sent(0).done(0).givenUp(0, 0, "no result").closed());
+        for (boolean first : List.of(true, false)) {
+            rig.record(
+                    rig.plan(BILLING),
+                    r -> r.sent(0).answered(0, RecordedCalls.LOST).seen(0, 0, Plans.NEW).closed());
+            rig.runs(BILLING, Plans.NEW);
+            assertEquals(first, recommended(status().getFirst()).equals(Optional.of(Kind.RETRY)));
+        }
+    }
+
+    @Test
     void statusSaysHowManyGroupsHaveNoStepYet() {
         List<Plugin> rows = new ArrayList<>();
         for (int n = 0; n < 23; n++) {

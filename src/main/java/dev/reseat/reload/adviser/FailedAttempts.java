@@ -101,10 +101,11 @@ final class FailedAttempts {
         }
     }
 
+    /// A first lost answer shows nothing against its build, and only another reload ends the doubt about it.
     private boolean isSecondAttempt(FailedReload failure) {
         FailedReload earlier = lastFailures.get(versionAtNode(failure));
         return (earlier != null && earlier.tried(failure.tried()))
-                || attemptedOnce.contains(mountAtNode(failure));
+                || (!failure.unanswered() && attemptedOnce.contains(mountAtNode(failure)));
     }
 
     private void addFailedNeighbors(ReloadResults results) {
