@@ -19,6 +19,8 @@ import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.traits.ServerTraits;
+import dev.reseat.vault.traits.ServerVersion;
+import dev.reseat.vault.traits.TraitsTable;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -157,12 +159,21 @@ final class TrialRule {
     /// Lists the plan's standbys to which a build is new. After a half-done move, the active node may run it already.
     private List<PlannedNode> changing(PlannedMount mount, PluginBuild to) {
         return plan.nodes().stream()
-                .filter(node -> node.role() != NodeRole.ACTIVE)
+                .filter(node -> node.role() != NodeRole.ACTIVE && !runsOlderServer(node))
                 .filter(node -> {
                     PluginBuild runs = running.get(new Place(node.asked(), plan.locate(mount)));
                     return runs == null ? mount.changes() : !runs.equals(to);
                 })
                 .toList();
+    }
+
+    /// During a server upgrade, the plan's traits are only those of the active node. The question can disturb an older standby.
+    private boolean runsOlderServer(PlannedNode standby) {
+        return snapshot.nodes().known().orElse(List.of()).stream()
+                .filter(node -> node.name().equals(standby.name()))
+                .map(node ->
+                        TraitsTable.of(plan.traits().product(), ServerVersion.of(node.version())))
+                .anyMatch(traits -> !traits.standbysCanCrash());
     }
 
     /// Returns true if the mount would stay down after a failed start, because its present build can't start again.

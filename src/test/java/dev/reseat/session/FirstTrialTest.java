@@ -36,8 +36,10 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.traits.ServerTraits;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -133,6 +135,27 @@ class FirstTrialTest {
                 List.of("bao-1", "bao-2"),
                 standbys(tried(cluster(BAO_2_7, Plans.OLD, SHARED_FILE), Plans.NEW)));
         assertEquals(List.of(), tried(cluster(BAO_2_6, Plans.OLD, SHARED_FILE), Plans.NEW));
+    }
+
+    @Test
+    void aStandbyThatStillRunsAnOlderServerIsNotAsked() {
+        List<Node> nodes = new ArrayList<>(Example.threeNodes());
+        Node last = nodes.removeLast();
+        nodes.add(
+                new Node(
+                        last.name(),
+                        last.apiAddress(),
+                        last.asked(),
+                        last.role(),
+                        last.seal(),
+                        "2.6.2",
+                        last.lastEcho(),
+                        null,
+                        ""));
+        ClusterSnapshot mixed =
+                cluster(BAO_2_7, Plans.OLD, OWN_FILE).withNodes(Example.known(nodes));
+
+        assertEquals(List.of("bao-1"), standbys(tried(mixed, Plans.NEW)));
     }
 
     @Test
