@@ -9,8 +9,10 @@ import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.RecordedCalls;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
+import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.advice.NextStep.Kind;
 import dev.reseat.reload.advice.RunSeries;
@@ -206,10 +208,27 @@ class AdviceWithoutRunTest {
 
     @Test
     void aFirstLostAnswerAfterAnUnconfirmedReloadIsRetried() throws JournalException {
-        rig.record(rig.plan(BILLING), r -> r.sent(0).done(0).givenUp(0, 0, "no result").closed());
+        onOpenBao();
+        rig.record(
+                rig.plan(BILLING),
+                r ->
+                        r.sent(0)
+                                .done(0)
+                                .seen(0, 0, Plans.NEW)
+                                .seen(0, 1, Plans.NEW)
+                                .seen(0, 2, Plans.OLD)
+                                .givenUp(0, 2, "no result")
+                                .closed());
+        ReloadChoice slowNode =
+                new ReloadChoice(
+                        rig.choice(Pace.CAREFUL, BILLING).target(),
+                        ReloadScope.LOCAL,
+                        Pace.CAREFUL,
+                        List.of(Example.address("bao-2")),
+                        null);
         for (boolean first : List.of(true, false)) {
             rig.record(
-                    rig.plan(BILLING),
+                    rig.plan(slowNode),
                     r -> r.sent(0).answered(0, RecordedCalls.LOST).seen(0, 0, Plans.NEW).closed());
             rig.runs(BILLING, Plans.NEW);
             assertEquals(first, recommended(status().getFirst()).equals(Optional.of(Kind.RETRY)));
