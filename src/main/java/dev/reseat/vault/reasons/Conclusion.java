@@ -26,8 +26,7 @@ record Conclusion(Evidence e) {
             case MountState.Down d
                     when !d.tainted() && e.assessed().next() instanceof NextStart.NoRow gone ->
                     e.mount().builtin() && gone.version().isEmpty()
-                            ? "This server has no builtin %s, so it can’t start."
-                                    .formatted(gone.name())
+                            ? "Its plugin is gone, so it can’t start."
                             : gone.missing() + " isn’t in the catalog, so it can’t start.";
             case MountState.Down _ -> adviceWhenDown();
             case MountState.CannotSave s -> s.why();

@@ -37,7 +37,7 @@ public record Reasoning(String question, String answer, String quote, List<Reaso
         if (assessed.mount().singleton() && assessed.down()) {
             return new Reasoning(
                     question(e),
-                    "It is a system mount that this server can’t run, usually left over from a migration or downgrade.",
+                    "It is a system mount, probably left over from a migration or downgrade.",
                     e.serverError(),
                     List.of());
         }

@@ -110,6 +110,23 @@ class MountProbesTest {
     }
 
     @Test
+    void builtinMountsAreProbedUntilTheyAnswerAndThenOnlyOneOfThem() {
+        PluginBuild builtin = new PluginBuild("v2.0.1+builtin.vault", "");
+        List<Row> rows = many(3).stream().map(row -> row.withRunning(builtin)).toList();
+        List<String> all = List.of("m0/", "m1/", "m2/");
+        all.forEach(path -> answers.put(path, DOWN));
+        assertEquals(all, refresh(false, rows));
+
+        answers.remove("m2/");
+        assertEquals(List.of("m0/", "m1/"), refresh(false, rows));
+
+        answers.clear();
+        assertEquals(List.of(), refresh(false, rows));
+        refresh(false, rows);
+        assertEquals(List.of("m2/"), asked);
+    }
+
+    @Test
     void aMountThatDiffersIsReadInEachRefreshUntilItIsRepaired() {
         List<Row> rows = new ArrayList<>(many(50));
         rows.add(at("node-1", "m30/", "v0.9.0"));
