@@ -45,7 +45,12 @@ class StandbyCausesRealTest {
                 cluster.standbys().getFirst().pluginDirectory(),
                 Steering.asBuilt().failsToSetUp("cannot open hsm.conf"));
 
-        Result move = reload("--to v1.1.0 --scope global").says("billing/ is down");
+        reload("--to v1.1.0 --scope global")
+                .says("Nothing was reloaded")
+                .says("cannot open hsm.conf");
+        Result move =
+                reload("--to v1.1.0 --scope global --accept FAILS_ON_NODE")
+                        .says("billing/ is down");
 
         assertEquals("REMOVE_CAUSE", move.text("/next/0/before/0/kind"), move::err);
         assertFalse(move.err().contains("Copy the"), move::err);

@@ -25,7 +25,7 @@ public final class FirstTrialText {
                 trial.rehearses()
                         ? "Reseat first rehearses %s, and stops if its file is at fault. It registers a copy, mounts that at %s, and removes both."
                                 .formatted(build, mountPath(trial))
-                        : "Reseat first asks %s to start %s, and stops if %s. The requests save nothing: DELETE cubbyhole/%s… and POST %s."
+                        : "Reseat first asks %s to start %s, and stops if %s. Its requests, DELETE cubbyhole/%s… and POST %s, save nothing."
                                 .formatted(
                                         Plurals.some(standbys),
                                         build,

@@ -226,7 +226,9 @@ public final class TrialText {
                                         .formatted(build, names(at), why),
                                 at)));
         if (!starts.isEmpty()) {
-            boolean all = starts.size() == trials.size() && starts.size() > 1;
+            // A question to the standbys leaves the active node out.
+            boolean all =
+                    kind == Kind.REHEARSAL && starts.size() == trials.size() && starts.size() > 1;
             String where = all ? "all " + Plurals.of(starts.size(), "node") : names(starts);
             checks.add(
                     check(

@@ -116,7 +116,7 @@ class RehearsalFirstTest {
                         window.plan(),
                         n -> n == 2 ? new WouldFail("checksums did not match") : new Starts()));
         window.press("#reload-review").arrange();
-        assertTrue(says(window, "#reload-confirm-notes", "Reseat first asks"));
+        assertTrue(says(window, "#reload-confirm-notes", "tries the build first"));
         window.press("#reload-confirm-send").arrange();
         assertTrue(says(window, "#reload-trial-failed", "put the registered build there"));
         assertEquals(List.of(), window.runs.started());
@@ -138,6 +138,18 @@ class RehearsalFirstTest {
 
             assertEquals(2, window.runs.tried().size());
             assertFalse(window.runs.started().getFirst().fails());
+        });
+    }
+
+    @Test
+    void aRunSaysThatItsTrialHadNoResult() {
+        Toolkit.run(() -> {
+            SampleWindow window = plan(setBack("docs-2").withRights(Example.known(Trials.all())));
+            window.runs.trying(Trials.of(window.plan(), _ -> new CannotTell("it didn’t answer")));
+            window.press("#reload-review").arrange();
+            window.press("#reload-confirm-send").arrange();
+
+            assertTrue(says(window, "#run-trial-open", "it didn’t answer"));
         });
     }
 

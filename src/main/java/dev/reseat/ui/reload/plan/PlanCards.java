@@ -154,6 +154,7 @@ public final class PlanCards {
         String label = Messages.text("reload.review", Messages.text("reload.action.anyway"));
         return Card.framed("reload-trial-failed", Tone.DANGER, Messages.text("reload.trial.failed"))
                 .with(lines(failures, c -> TextLine.plain(c.text())))
+                .with(TextLine.plain(Messages.text("reload.trial.again")))
                 .with(Action.plain("reload-trial-anyway", label, anyway));
     }
 
@@ -290,11 +291,16 @@ public final class PlanCards {
                                 !c.risk()
                                         && (c.lasts()
                                                 || c.level() == Check.Level.WARNING
-                                                || aboutTrial(c)))
+                                                || c.code() == Check.Code.TRIAL_OPEN))
                         .toList();
         Card notes =
                 Card.section("reload-confirm-notes", "")
                         .with(lines(standing, c -> TextLine.muted(c.text())))
+                        .with(
+                                TextLine.muted(
+                                        plan.says(Check.Code.TRIED_FIRST)
+                                                ? Messages.text("reload.confirm.trial")
+                                                : ""))
                         .with(
                                 TextLine.muted(
                                         plan.mounts().isEmpty() ? "" : PlanSummary.clients(plan)));
@@ -308,10 +314,6 @@ public final class PlanCards {
                         risks("reload-confirm-risks", plan, List.of()).stream(), Stream.of(notes))
                 .filter(c -> !c.empty())
                 .toList();
-    }
-
-    private static boolean aboutTrial(Check check) {
-        return check.code() == Check.Code.TRIED_FIRST || check.code() == Check.Code.TRIAL_OPEN;
     }
 
     /// Returns what nodes still need, however well the reload goes.

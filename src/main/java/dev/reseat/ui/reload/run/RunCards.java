@@ -177,7 +177,14 @@ final class RunCards {
         cards.add(
                 Card.section("run-change-rest", "")
                         .with(TextLine.muted(failure.map(FailedChange::rest).orElse(""))));
-        cards.addAll(List.of(warnings(), lasting(), connections(), notReloaded(), unchecked()));
+        cards.addAll(
+                List.of(
+                        warnings(),
+                        lasting(),
+                        openTrial(),
+                        connections(),
+                        notReloaded(),
+                        unchecked()));
         cards.removeIf(Card::empty);
         return cards;
     }
@@ -488,6 +495,19 @@ final class RunCards {
         List<Check> checks = sent ? run.lasting() : List.of();
         return PlanCards.lasting(
                 "run-lasting", checks, checks.isEmpty() ? List.of() : now.builds());
+    }
+
+    /// Says what the announced trial has left open. The plan couldn't know that yet.
+    private Card openTrial() {
+        Card card = Card.section("run-trial-open", "");
+        if (!plan.says(Check.Code.TRIED_FIRST)) {
+            return card;
+        }
+        return card.with(
+                plan.checks().stream()
+                        .filter(c -> c.code() == Check.Code.TRIAL_OPEN)
+                        .map(c -> TextLine.muted(c.text()))
+                        .toArray(TextLine[]::new));
     }
 
     private TextLine elsewhere() {
