@@ -346,7 +346,7 @@ public record ConnectionResults(
                                     .formatted(
                                             down.size() == 1
                                                     ? down.getFirst().result().connection()
-                                                    : "They")));
+                                                    : "These connections")));
         }
         remarks.add(new Remark(Remark.Topic.CONNECTIONS, openSentences()));
         remarks.add(new Remark(Remark.Topic.CONNECTIONS, fineSentences()));
