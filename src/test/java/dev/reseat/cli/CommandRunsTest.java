@@ -115,7 +115,7 @@ class CommandRunsTest {
         Files.setLastModifiedTime(saved, earlier);
         Result again = user.run(command).ends(0);
 
-        assertTrue(again.out().contains("Saved " + saved), again::out);
+        assertTrue(again.out().contains("Kept " + saved), again::out);
         assertArrayEquals(content, Files.readAllBytes(saved));
         assertEquals(earlier, Files.getLastModifiedTime(saved));
     }
