@@ -1,6 +1,7 @@
 package dev.reseat.cli;
 
 import dev.reseat.cli.Output.Tone;
+import dev.reseat.reload.Check;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.Remark;
@@ -149,10 +150,14 @@ final class RunText {
                 .toList();
     }
 
-    /// The next steps name the cure of a mount that can't save, because it depends on the other nodes.
+    /// The next steps name the cure of a mount that can't save, because it depends on the other nodes. They also name that of a wrong
+    /// sum, if other mounts may need the file as it is.
     private static Optional<String> advice(
             ReloadRun run, Optional<Catalog> catalog, Map.Entry<String, Set<Place>> message) {
         String words = message.getKey();
+        if (PluginErrorGuide.wrongSum(words) && run.plan().says(Check.Code.NEIGHBOR_CANNOT_START)) {
+            return Optional.empty();
+        }
         boolean unsaved =
                 run.placedCells()
                         .anyMatch(p ->

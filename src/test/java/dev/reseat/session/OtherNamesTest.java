@@ -17,9 +17,13 @@ import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.session.Health.Concern;
 import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.reasons.Reasoning;
+import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.MountState;
+import dev.reseat.vault.snapshot.NodeReports;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -165,6 +169,19 @@ class OtherNamesTest {
     }
 
     @Test
+    void theDetailsOfAWrongSumNameTheOtherPluginInsteadOfTheUsualCure() {
+        onlyDocsHasMoved();
+        rig.rows(r ->
+                r.mount().path().value().equals(CRM) ? r.withDown("checksums did not match") : r);
+        Assessment now = rig.session().read();
+
+        assertEquals(
+                "Its file holds another build, probably that of docs v2.0.0.",
+                Reasoning.of(now, now.mount(new MountPath(CRM)).orElseThrow(), NodeReports.NONE)
+                        .answer());
+    }
+
+    @Test
     void noAdviceAsksForTheOldFileWhileTheOtherNameNeedsTheNewOne() {
         onlyDocsHasMoved();
         crmIsDown();
@@ -174,6 +191,11 @@ class OtherNamesTest {
 
         register("alias", NEW, "program");
         NextSteps next = advice();
+        assertEquals(
+                List.of(
+                        "Compare the file’s sha256 on each node with that of v2.0.0, and move only if all agree."),
+                next.first().stream().map(ManualStep::text).toList());
+        assertEquals(List.of(), next.notes());
         assertEquals(NextStep.Kind.MOVE, next.recommended().orElseThrow().kind());
         assertFalse(
                 next.offers().stream()

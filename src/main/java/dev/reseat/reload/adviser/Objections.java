@@ -238,6 +238,9 @@ final class Objections {
                             manualSteps.restart(stuck.mounts()).stream())
                     .toList();
         }
+        if (yieldsFileToOtherName(step, plan)) {
+            return List.of();
+        }
         List<ManualStep> cure = new ArrayList<>();
         if (plan.says(Check.Code.NEIGHBOR_CANNOT_START)) {
             cure.addAll(
@@ -251,6 +254,14 @@ final class Objections {
             cure.addAll(manualSteps.settleFiles(s.now().mounts().stream()));
         }
         return cure;
+    }
+
+    /// Returns true if another plugin name needs the file, and the cure is a move that is proposed already.
+    private boolean yieldsFileToOtherName(FollowUp step, ReloadPlan plan) {
+        return step instanceof NextStep reload
+                && reload.kind() != Kind.MOVE
+                && s.started(plan).anyMatch(s.now().files().otherNames()::exclude)
+                && Situation.mountsOf(StateRules.toReplacement(s)).containsAll(reload.mounts());
     }
 
     /// Returns true if a check rules a step out. A node that can't start the program rules out no repair, because a manual step

@@ -16,6 +16,7 @@ import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.snapshot.SharedFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -147,7 +148,12 @@ record Preparations(Situation s, StepPlanner planner) {
         }
         String text =
                 "Compare the file’s sha256 on each node with that of %1$s, and move only if all agree.";
-        if (GuessedDowngrade.of(s, step, plan).isEmpty()) {
+        SharedFiles files = s.now().files();
+        boolean otherNameNeedsFile =
+                s.started(plan)
+                        .flatMap(row -> files.rivals(row).stream())
+                        .anyMatch(files.otherNames()::exclude);
+        if (GuessedDowngrade.of(s, step, plan).isEmpty() && !otherNameNeedsFile) {
             text +=
                     " To keep the present version instead, make sure that each node has its file, and remove %1$s from the catalog.";
         }

@@ -1,5 +1,6 @@
 package dev.reseat.vault.reasons;
 
+import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.reasons.Reason.About;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
@@ -62,10 +63,23 @@ public record Reasoning(String question, String answer, String quote, List<Reaso
                     known.get().errorForUser(),
                     reasons);
         }
-        String change = new Conclusion(e).sentence();
+        String change = fileOfOtherName(assessment, e).orElseGet(new Conclusion(e)::sentence);
         String answer =
                 cause(assessed.state(), reasons).map(c -> c.sentence() + " ").orElse("") + change;
         return new Reasoning(question(e), answer, e.serverError(), reasons);
+    }
+
+    /// The usual cure of a wrong sum brings the registered build back, which would take the other plugin down.
+    private static Optional<String> fileOfOtherName(Assessment assessment, Evidence e) {
+        if (!PluginErrorGuide.wrongSum(e.serverError())
+                || !(e.assessed().next() instanceof NextStart.Row next)) {
+            return Optional.empty();
+        }
+        return assessment.files().otherNames().against(next.plugin()).stream()
+                .findFirst()
+                .map(other ->
+                        "Its file holds another build, probably that of %s."
+                                .formatted(other.fullName()));
     }
 
     /// Returns the newer version that a mount in order can move to by itself. Empty if a pin decides for it.

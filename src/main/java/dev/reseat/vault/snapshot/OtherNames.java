@@ -86,6 +86,11 @@ public final class OtherNames {
         return users.isEmpty();
     }
 
+    /// Returns true if another name is in use, and needs another build in the file of an entry.
+    public boolean exclude(Plugin entry) {
+        return !against(entry).isEmpty();
+    }
+
     /// Lists the entries of other names that are in use, and can't start if this one can.
     public List<Plugin> against(Plugin entry) {
         return entriesOfSameFile(entry)
