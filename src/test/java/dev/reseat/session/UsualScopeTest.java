@@ -12,6 +12,7 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.PluginType;
@@ -181,6 +182,21 @@ class UsualScopeTest {
         assertTrue(plan(three, Scope.GLOBAL).says(Check.Code.CLUSTER_MAY_STOP));
         assertEquals(List.of(), Approval.risks(plan(three, Scope.GLOBAL)));
         assertFalse(plan(three, Scope.NODE_BY_NODE).says(Check.Code.CLUSTER_MAY_STOP));
+    }
+
+    @Test
+    void aListThatLacksNodesAsksAboutThoseAndClaimsNoMissingVoter() {
+        ClusterSnapshot partly =
+                withoutSpareVoter()
+                        .withNodes(
+                                new Part.Partial<>(
+                                        Example.threeNodes().subList(0, 2),
+                                        Example.START,
+                                        Example.refused()));
+        ReloadPlan plan = plan(partly, Scope.GLOBAL);
+
+        assertEquals(List.of(Check.Code.UNSEEN_NODES), AdvisedCluster.overrides(plan));
+        assertTrue(namesQuorum(plan));
     }
 
     @Test

@@ -359,8 +359,7 @@ final class Objections {
             return Optional.empty();
         }
         List<ManualStep> cure = new ArrayList<>();
-        // A repair names the cause among its own manual steps. Without that, each restart ends
-        // alike.
+        // Only a repair names the cause by itself, and no restart helps while that stays.
         if (plan.stepsDown()) {
             String text =
                     "Remove what keeps the plugin from starting on %s, if you haven’t yet."

@@ -54,7 +54,12 @@ record QuorumChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) 
             return;
         }
         boolean noSpare = needsEachVoter(running.all());
-        boolean harms = noSpare && !plan.choice().goesBack() && risksWorkingVoter(running.all());
+        // A list that lacks nodes says nothing about a spare voter, and has its own question.
+        boolean harms =
+                noSpare
+                        && plan.origin().unlisted().isEmpty()
+                        && !plan.choice().goesBack()
+                        && risksWorkingVoter(running.all());
         if (plan.everywhere() && !harms) {
             mayStop(
                     "The whole cluster can stop: if the plugin fails on the standbys, one write to its mount crashes them all.",
