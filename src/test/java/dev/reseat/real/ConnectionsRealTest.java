@@ -42,7 +42,7 @@ class ConnectionsRealTest extends ConnectionCases {
         connect("c", OLD, true);
 
         assertEquals(
-                Map.of("a", State.CANNOT_CONNECT, "b", State.CONNECTS, "c", State.STARTS),
+                Map.of("a", State.CANNOT_CONNECT, "b", State.CONNECTS, "c", State.CONNECTS),
                 states(run(reload(), Word.PARTIAL)));
     }
 
