@@ -30,7 +30,7 @@ public final class Adviser {
                     Rule.always(ConnectionRules::toReplacement),
                     Rule.always(RepairRules::reload),
                     new Rule(ConnectionRules::retry, Outlook::connectionsUnanswered),
-                    new Rule(ConnectionRules::reopen, Outlook::connectionsOpen),
+                    new Rule(ConnectionRules::reopen, Outlook::needsReopening),
                     new Rule(ConnectionRules::back, Outlook::connectionsOpen),
                     new Rule(MoveRules::halfDone, Outlook::clear),
                     new Rule(MoveRules::back, Outlook::needsWayBack),

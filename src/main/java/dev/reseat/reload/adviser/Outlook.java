@@ -78,6 +78,14 @@ record Outlook(Situation s, List<TriedStep> tried) {
         return connectionsDown() || connectionsUnanswered();
     }
 
+    /// Returns true also if a check has seen the plugin start. The connection's failure stands until a reload has tried its login.
+    boolean needsReopening() {
+        return connectionsOpen()
+                || s.openHere()
+                        .anyMatch(
+                                f -> f.ofConnection() && s.now().failuresOf(f.mount()).contains(f));
+    }
+
     /// Returns true if the version is hopeless or still lacks its file, if harm is left that no repair mends, or if the user has begun to go back.
     boolean needsWayBack() {
         boolean unrepaired = connectionsUnanswered() || down() || (held() && leftSet());

@@ -130,8 +130,10 @@ class EveryRunOnScreenTest {
                 window.words("db/ › main", "bao-0"));
 
         window.read(played.after().withoutHistory());
+        // A reading shows the fault only of a connection that has a version of its own.
+        boolean shown = target == Target.ENGINE;
+        assertEquals(shown ? "can’t start its plugin" : "", window.stateInTable("db/ › main"));
         assertTrue(window.elements(Element::part).allMatch(e -> e.problem().isEmpty()));
-        assertEquals("", window.stateInTable("db/ › main"));
         assertEquals(List.of("reachable · 2.7.2"), window.words("bao-0"));
     }
 
