@@ -90,6 +90,7 @@ public final class PluginErrorGuide {
                             Request.RELOAD,
                             Request.REGISTRATION,
                             Request.REHEARSAL,
+                            Request.TRIAL,
                             Request.CONNECTION_MOVE),
                     Fault.OTHER,
                     true);
@@ -145,6 +146,8 @@ public final class PluginErrorGuide {
         RELOAD("reload"),
         REGISTRATION("register it"),
         REHEARSAL("rehearse"),
+        /// The trial of a build before its plan changes anything.
+        TRIAL("try"),
         /// A move of a database connection whose plugin didn't start. A reload would close the engine's other connections.
         CONNECTION_MOVE("move it"),
         /// Starts no plugin, such as a step-down or the removal of a catalog entry.
@@ -437,7 +440,11 @@ public final class PluginErrorGuide {
                                     PROCESS_ENDED,
                                     "The plugin’s process ended while it started.",
                                     "Read the server’s log on {node} for the reason.")
-                            .only(Request.REGISTRATION, Request.REHEARSAL, Request.CONNECTION_MOVE),
+                            .only(
+                                    Request.REGISTRATION,
+                                    Request.REHEARSAL,
+                                    Request.TRIAL,
+                                    Request.CONNECTION_MOVE),
                     // seen on Vault 1.21.4 and 2.0.1, and OpenBao 2.7.2
                     new Known(
                                     SILENT_DATABASE,
@@ -469,7 +476,17 @@ public final class PluginErrorGuide {
                                     "context deadline exceeded|failed to persist plugin entry: context canceled",
                                     "The program didn’t start in time.",
                                     "Start {path} by hand on {node} as the server’s user, and see what it waits for.")
-                            .only(Request.REGISTRATION, Request.REHEARSAL, Request.CONNECTION_MOVE),
+                            .only(
+                                    Request.REGISTRATION,
+                                    Request.REHEARSAL,
+                                    Request.TRIAL,
+                                    Request.CONNECTION_MOVE),
+                    // seen at a standby of OpenBao 2.7.2 after 90 s
+                    new Known(
+                                    "context canceled",
+                                    "The program didn’t start in time.",
+                                    "Start {path} by hand on {node} as the server’s user, and see what it waits for.")
+                            .only(Request.TRIAL),
                     // seen on OpenBao 2.6.1 and 2.7.2
                     new Known(
                                     "context canceled",

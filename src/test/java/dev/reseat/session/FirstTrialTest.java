@@ -221,6 +221,18 @@ class FirstTrialTest {
     }
 
     @Test
+    void aStartThatHangsIsNotBlamedOnTheConnection() {
+        Approval approval = failing();
+        runs.trying(
+                Trials.of(
+                        approval.plan(),
+                        _ -> new WouldFail("rpc error: code = Canceled desc = context canceled")));
+
+        String why = assertInstanceOf(Refusal.class, apply(approval)).why();
+        assertTrue(why.contains("didn’t start in time"), why);
+    }
+
+    @Test
     void aUserWhoAcceptsTheFailureGoesOnAndTheRunKeepsIt() {
         Approval approval = failing();
         apply(approval);

@@ -323,7 +323,7 @@ public final class TrialText {
                         Optional.empty(),
                         kind == Kind.REHEARSAL
                                 ? PluginErrorGuide.Request.REHEARSAL
-                                : PluginErrorGuide.Request.RELOAD)
+                                : PluginErrorGuide.Request.TRIAL)
                 .map(advice -> advice.sentences() + caveat)
                 .orElse(OtherNodes.addTo(says + caveat));
     }
