@@ -17,6 +17,7 @@ import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.traits.ServerTraits;
 import dev.reseat.vault.traits.ServerVersion;
@@ -35,7 +36,7 @@ final class TrialRule {
     private final Assessment now;
     private final ClusterSnapshot snapshot;
     private final ReloadPlan plan;
-    private final Map<Place, PluginBuild> running = new HashMap<>();
+    private final Map<Place, ExternalMounts.Row> rows = new HashMap<>();
     private final List<FirstTrial> trials = new ArrayList<>();
     private final List<Check> notes = new ArrayList<>();
 
@@ -114,7 +115,7 @@ final class TrialRule {
                         .anyMatch(node -> !node.active() && !node.absent());
     }
 
-    /// Lists each build once. A mount that is down has nothing to lose.
+    /// Lists each build once.
     private List<FirstTrial> wanted() {
         boolean asks = standbysRunPlugins(snapshot);
         if (asks && !plan.traits().standbysCanCrash()) {
@@ -123,13 +124,13 @@ final class TrialRule {
         if (asks) {
             snapshot.external()
                     .rows()
-                    .forEach(row -> running.put(new Place(row.node(), row.mount()), row.running()));
+                    .forEach(row -> rows.put(new Place(row.node(), row.mount()), row));
         }
         Map<PluginChange, FirstTrial> byBuild = new LinkedHashMap<>();
         for (PlannedMount mount : plan.mounts()) {
             Assessment.Assessed seen = now.mount(mount.path()).orElse(null);
             PluginBuild to = mount.expected().filter(build -> !build.builtin()).orElse(null);
-            if (seen == null || seen.down() || to == null) {
+            if (seen == null || isOut(seen) || to == null) {
                 continue;
             }
             List<PlannedNode> standbys = asks ? changing(mount, to) : List.of();
@@ -147,6 +148,12 @@ final class TrialRule {
         return List.copyOf(byBuild.values());
     }
 
+    /// Returns true if nothing may delay the repair of a mount. One that is down only on standbys still has the others to lose.
+    private boolean isOut(Assessment.Assessed mount) {
+        return mount.downEverywhere()
+                || snapshot.active().map(mount::downAt).orElseGet(mount::down);
+    }
+
     private static FirstTrial joined(FirstTrial first, FirstTrial next) {
         return new FirstTrial(
                 first.change(),
@@ -156,13 +163,15 @@ final class TrialRule {
                 first.hasOptions() || next.hasOptions());
     }
 
-    /// Lists the plan's standbys to which a build is new. After a half-done move, the active node may run it already.
+    /// Lists the plan's standbys where a mount works, and to which a build is new. After a half-done move, the active node may run it already.
     private List<PlannedNode> changing(PlannedMount mount, PluginBuild to) {
         return plan.nodes().stream()
                 .filter(node -> node.role() != NodeRole.ACTIVE && !runsOlderServer(node))
                 .filter(node -> {
-                    PluginBuild runs = running.get(new Place(node.asked(), plan.locate(mount)));
-                    return runs == null ? mount.changes() : !runs.equals(to);
+                    ExternalMounts.Row row = rows.get(new Place(node.asked(), plan.locate(mount)));
+                    return row == null
+                            ? mount.changes()
+                            : row.down().isEmpty() && !row.running().equals(to);
                 })
                 .toList();
     }

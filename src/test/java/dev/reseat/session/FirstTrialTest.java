@@ -199,6 +199,22 @@ class FirstTrialTest {
         assertEquals(List.of(), tried(single.withExternal(Example.known(down)), Plans.NEW));
     }
 
+    @Test
+    void aMountThatIsDownOnOneStandbyIsTriedOnTheOtherUnlessTheActiveNodeWaitsForItsRepair() {
+        assertEquals(List.of("bao-2"), standbys(tried(downOn("bao-1"), Plans.NEW)));
+        assertEquals(List.of(), tried(downOn("bao-0"), Plans.NEW));
+    }
+
+    private static ClusterSnapshot downOn(String node) {
+        ExternalMounts.Row[] rows =
+                Example.threeNodes().stream()
+                        .map(Node::name)
+                        .map(n -> row(n, Plans.OLD, n.equals(node) ? "backend is nil" : ""))
+                        .toArray(ExternalMounts.Row[]::new);
+        return cluster(BAO_2_7, Plans.OLD, OWN_FILE)
+                .withExternal(Example.known(Example.external(rows)));
+    }
+
     private Approval failing() {
         ReloadPlan plan = move(cluster(BAO_2_7, Plans.OLD, OWN_FILE), Plans.NEW);
         runs.trying(
