@@ -260,6 +260,7 @@ public final class HttpSignIn implements SignIn {
                         token,
                         server.namespace(),
                         met.clusterName(),
+                        met.withoutRaft(),
                         server.readOnly(),
                         new TokenRenewal(
                                 clock,

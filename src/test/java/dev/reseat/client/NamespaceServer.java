@@ -152,6 +152,7 @@ public final class NamespaceServer extends Dispatcher implements AutoCloseable {
                 Namespace.ROOT,
                 "c",
                 false,
+                false,
                 new TokenRenewal(InstantSource.system(), false, Optional::empty));
     }
 

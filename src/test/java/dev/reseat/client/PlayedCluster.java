@@ -158,6 +158,7 @@ public final class PlayedCluster implements AutoCloseable {
                         namespace,
                         "c",
                         false,
+                        false,
                         new TokenRenewal(clock, false, Optional::empty));
         return new HttpCluster(connection, traits, clock, new LogStreams.Shared(), false);
     }

@@ -44,6 +44,7 @@ public final class FakeSignIn implements SignIn {
                         Duration.ofMillis(12),
                         cluster.entry(),
                         "",
+                        false,
                         false),
                 new Outcome.SignedIn(cluster, ""));
     }
@@ -82,7 +83,8 @@ public final class FakeSignIn implements SignIn {
                         met.latency(),
                         server.address(),
                         met.clusterId(),
-                        false)
+                        false,
+                        met.withoutRaft())
                 : greeting;
     }
 

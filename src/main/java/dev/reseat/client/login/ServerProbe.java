@@ -97,7 +97,8 @@ public record ServerProbe(ReadClient client, ConnectionAttempt attempt) {
                 seal.path("cluster_id").asString(health.path("cluster_id").asString("")),
                 // Agents and proxies of both products add this to every answer, also without a
                 // cache.
-                "MISS".equals(reply.headers().get("X-Cache")));
+                "MISS".equals(reply.headers().get("X-Cache")),
+                ServerFacts.withoutRaft(seal));
     }
 
     /// Returns the verified chain. A pinned certificate has none.

@@ -54,6 +54,12 @@ public final class ServerFacts {
         return ServerVersion.of(sealOrHealth.path("version").asString(""));
     }
 
+    /// Returns true if the seal status names a storage other than raft.
+    public static boolean withoutRaft(JsonNode seal) {
+        String storage = seal.path("storage_type").asString("");
+        return !storage.isEmpty() && !storage.equals("raft");
+    }
+
     public static SealStatus seal(JsonNode sealOrHealth) {
         if (!sealOrHealth.path("initialized").asBoolean(true)) {
             return SealStatus.NOT_INITIALISED;

@@ -21,6 +21,7 @@ public record HttpConnection(
         ReloadSender reloads,
         Namespace namespace,
         String clusterName,
+        boolean withoutRaft,
         boolean readOnly,
         TokenRenewal renewal)
         implements AutoCloseable {
@@ -31,6 +32,7 @@ public record HttpConnection(
             Token token,
             Namespace namespace,
             String clusterName,
+            boolean withoutRaft,
             boolean readOnly,
             TokenRenewal renewal) {
         this(
@@ -40,6 +42,7 @@ public record HttpConnection(
                 new ReloadSender(http, addresses, token, ReloadSender.Limits.USUAL),
                 namespace,
                 clusterName,
+                withoutRaft,
                 readOnly,
                 renewal);
     }
@@ -47,7 +50,15 @@ public record HttpConnection(
     /// Returns a connection for another namespace with the same sockets and token.
     public HttpConnection in(Namespace other) {
         return new HttpConnection(
-                http, addresses, client, reloads, other, clusterName, readOnly, renewal);
+                http,
+                addresses,
+                client,
+                reloads,
+                other,
+                clusterName,
+                withoutRaft,
+                readOnly,
+                renewal);
     }
 
     /// Goes on with another token, in all namespaces.

@@ -24,6 +24,7 @@ import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.Raft;
 import dev.reseat.vault.traits.ServerTraits;
 import dev.reseat.vault.traits.ServerTraits.AfterFailure;
 import dev.reseat.vault.traits.ServerVersion;
@@ -100,7 +101,7 @@ public record SnapshotReader(
                     add(out, catalog, ClusterSnapshot::withCatalog);
                 }
             });
-            wave.run(() -> add(out, part(raft::read), ClusterSnapshot::withRaft));
+            wave.run(() -> add(out, members(raft), ClusterSnapshot::withRaft));
             if (assumed.globalScope() == ServerTraits.GlobalScope.DISPATCHED) {
                 wave.run(() -> add(out, part(replication::read), ClusterSnapshot::withReplication));
             }
@@ -335,6 +336,15 @@ public record SnapshotReader(
 
     private Namespace namespace() {
         return connection.namespace();
+    }
+
+    /// A server checks the token before it finds that it has no raft. Its denial would let each node count as a voter.
+    private Part<Raft> members(RaftReader raft) {
+        Part<Raft> read = part(raft::read);
+        return connection.withoutRaft()
+                        && read instanceof Part.Unreadable<Raft>(VaultFailure.Denied why)
+                ? new Part.Unreadable<>(new VaultFailure.NotOffered(why.tried(), "no raft storage"))
+                : read;
     }
 
     private <T> Part<T> part(PartReader<T> reading) {

@@ -41,6 +41,7 @@ public interface SignIn {
         /// @param at which of the entered addresses answered
         /// @param clusterId empty if the server tells none, as while it is sealed
         /// @param agent true if an agent or proxy of the server has passed the answer on
+        /// @param withoutRaft true if the server names another storage
         record Met(
                 ServerTraits traits,
                 SealStatus seal,
@@ -51,7 +52,8 @@ public interface SignIn {
                 Duration latency,
                 NodeAddress at,
                 String clusterId,
-                boolean agent)
+                boolean agent,
+                boolean withoutRaft)
                 implements Greeting {}
 
         /// There is no server, or none that can be used.

@@ -109,6 +109,7 @@ class ServerPreviewPicturesTest {
                         Duration.ofMillis(12),
                         SampleCluster.ADDRESS,
                         "",
+                        false,
                         false));
     }
 
