@@ -107,10 +107,12 @@ public record Health(Assessment now) {
         return ExpectedNodes.absent(now);
     }
 
-    /// Returns true if the namespace has database connections, or may have. No reading tries their logins.
+    /// Returns true if a namespace has database connections, or may have. No reading tries their logins.
     public boolean hasDatabaseLogins() {
         Databases databases = now.snapshot().databases().known().orElse(Databases.NONE);
-        return !databases.connections().isEmpty() || !databases.closed().isEmpty();
+        return !databases.connections().isEmpty()
+                || !databases.closed().isEmpty()
+                || !now.snapshot().external().others().engines().isEmpty();
     }
 
     /// Warns of writes if a mount is down on a standby that they can crash.

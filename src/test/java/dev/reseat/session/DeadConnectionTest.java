@@ -14,18 +14,26 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget.Connections;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.journal.JournalException;
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
+import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.MissedMoves;
+import dev.reseat.vault.snapshot.OtherTables;
 import dev.reseat.vault.traits.ServerTraits;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -147,6 +155,30 @@ class DeadConnectionTest {
 
         rig.databases(CATALOG);
         assertFalse(new Health(rig.session().read()).hasDatabaseLogins());
+    }
+
+    @Test
+    void noLoginOfAnotherNamespaceIsVouchedForEither() throws JournalException {
+        open(Example.BAO_2_7, CATALOG);
+        Assessment now = rig.session().read();
+        OtherTables.Listed engine =
+                new OtherTables.Listed(
+                        new MountLocation(new Namespace("team/"), ENGINE),
+                        now.mount(ENGINE).orElseThrow().mount());
+        ExternalMounts withTeam =
+                new ExternalMounts(
+                        List.of(),
+                        List.of(),
+                        Map.of(),
+                        0,
+                        Set.of(),
+                        List.of(),
+                        MissedMoves.NONE,
+                        new OtherTables(List.of(engine), List.of(), List.of()));
+
+        assertTrue(
+                new Health(Assessment.of(now.snapshot().withExternal(Example.known(withTeam))))
+                        .hasDatabaseLogins());
     }
 
     @Test
