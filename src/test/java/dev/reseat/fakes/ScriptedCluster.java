@@ -308,7 +308,7 @@ public final class ScriptedCluster extends PartialCluster {
     }
 
     @Override
-    public List<ExternalMounts.Row> knownDown() {
+    public List<ExternalMounts.Row> knownDown(Instant by) {
         return external.rows().stream().filter(row -> !row.down().isEmpty()).toList();
     }
 

@@ -208,6 +208,8 @@ public final class CheckAgain {
         Set<MountLocation> mounts = new TreeSet<>();
         cluster.readExternalMounts().rows().forEach(row -> mounts.add(row.mount()));
         down.keySet().forEach(key -> mounts.add(key.mount()));
+        ReloadPlan plan = recorder.run().plan();
+        OlderOutages older = new OlderOutages(plan, cluster.knownDown(plan.origin().madeAt()));
         List<Runnable> tasks = new ArrayList<>();
         for (Node node : listed) {
             if (node.failure().isEmpty()
@@ -217,6 +219,7 @@ public final class CheckAgain {
                         mounts.stream()
                                 .filter(m -> !probed.contains(new DownMount.Key(m, node.name())))
                                 .filter(m -> !recorder.run().otherMounts().wasDown(m, node.name()))
+                                .filter(m -> !older.has(m, PlannedNode.of(node)))
                                 .toList();
                 tasks.add(() ->
                         new ProbeRound(cluster, clock, threads)

@@ -127,6 +127,22 @@ class MountProbesTest {
     }
 
     @Test
+    void anOutageIsAsOldAsItsFirstProbe() {
+        answers.put("m0/", DOWN);
+        refresh(true, many(2));
+        Instant planned = clock.instant();
+        clock.pass(Duration.ofMinutes(1));
+
+        answers.put("m1/", DOWN);
+        probes = probes.again();
+        assertEquals(List.of("m0/", "m1/"), refresh(true, many(2)));
+
+        assertEquals(
+                List.of("m0/"),
+                probes.down(planned).stream().map(r -> r.mount().path().value()).toList());
+    }
+
+    @Test
     void aMountThatDiffersIsReadInEachRefreshUntilItIsRepaired() {
         List<Row> rows = new ArrayList<>(many(50));
         rows.add(at("node-1", "m30/", "v0.9.0"));

@@ -135,6 +135,32 @@ class RunnerDamageTest {
     }
 
     @Test
+    void checkAgainLeavesOutAnOlderOutageTooButFindsANewOne() throws Exception {
+        ReloadPlan plan = global(1);
+        ExternalMounts.Row older =
+                new ExternalMounts.Row(Example.address("bao-2"), location("old/"), "mail", OLD)
+                        .withDown("checksums did not match");
+        ScriptedCluster cluster =
+                stage.cluster(plan)
+                        .external(Example.external(older))
+                        .probes((node, mount, since) ->
+                                node.equals("bao-2") && (mount.equals("old/") || since != null)
+                                        ? DOWN
+                                        : SERVES);
+        ReloadRun run = stage.run(cluster, plan);
+        cluster.probes((node, _, _) -> node.equals("bao-0") ? SERVES : DOWN);
+
+        ReloadRun checked = stage.again(run, cluster);
+
+        assertEquals(
+                List.of("bao-1"),
+                Damage.of(checked).places().stream()
+                        .filter(place -> place.mount().equals(location("old/")))
+                        .map(Damage.Place::node)
+                        .toList());
+    }
+
+    @Test
     void aPlannedMountThatDiesBeforeItsRequestIsNamedAndNotCalledUnplanned() throws Exception {
         ReloadPlan plan = global(2);
         ScriptedCluster cluster = stage.cluster(plan);
