@@ -68,7 +68,7 @@ final class StandbyQuestion {
                         "asking would make a real mount, for example because a proxy drops the header X-Vault-No-Request-Forwarding");
     }
 
-    /// Asks all standbys at once.
+    /// Asks all standbys, at once unless a tunnel is in between.
     ///
     /// @return the answers, for the record
     Map<PlannedNode, Answer> ask(List<PlannedNode> standbys) {
@@ -82,8 +82,14 @@ final class StandbyQuestion {
     }
 
     private Map<PlannedNode, Answer> send(List<PlannedNode> standbys, PlannedRequest request) {
-        Map<PlannedNode, Wave.Reading<Answer, RuntimeException>> sent = new LinkedHashMap<>();
         Map<PlannedNode, Answer> answers = new LinkedHashMap<>();
+        if (cluster.tunnel().isPresent()) {
+            // Each change logs in again, and two logins at once would both ask the user.
+            standbys.forEach(standby ->
+                    answers.put(standby, cluster.send(standby.asked(), request.unforwarded())));
+            return answers;
+        }
+        Map<PlannedNode, Wave.Reading<Answer, RuntimeException>> sent = new LinkedHashMap<>();
         try (Wave wave = new Wave()) {
             for (PlannedNode standby : standbys) {
                 sent.put(
