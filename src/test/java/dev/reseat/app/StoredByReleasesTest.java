@@ -616,7 +616,11 @@ class StoredByReleasesTest {
         FailedReloads now = failures(status, Duration.ofDays(365));
 
         assertEquals(List.of(), now.standing());
-        assertEquals(Set.copyOf(StoodFailure.listedIn(status)), StoodFailure.of(now.old(), commit));
+        // In `4bb2a9c4`, the reloads after this run were denied their test read, so they haven't
+        // ended its failure.
+        List<FailedReload> notes =
+                now.old().stream().filter(f -> !f.run().startsWith("0aff9b88")).toList();
+        assertEquals(Set.copyOf(StoodFailure.listedIn(status)), StoodFailure.of(notes, commit));
     }
 
     /// The active node had answered, and the standby still reloaded.
