@@ -166,6 +166,43 @@ class BuiltinMountsTest {
         assertTrue(at(cluster.read(), "pki0/").down());
     }
 
+    private void mountSetToExternal(String path) {
+        table.add(
+                "\"%s\": {\"type\": \"pki\", \"plugin_version\": \"v1.0.0\", \"running_plugin_version\": \"%s\"}"
+                        .formatted(path, VERSION));
+    }
+
+    @Test
+    void aMountThatIsSetToAnExternalVersionIsProbedItself() {
+        mountSetToExternal("pki0/");
+        mount("pki1/", "pki", VERSION);
+        kill("pki0/");
+
+        assertTrue(at(cluster.read(), "pki0/").down());
+    }
+
+    @Test
+    void aRunSurveysTheBuiltinMountsThatStartAnExternalPluginNext() {
+        mountSetToExternal("pki0/");
+        mount("pki1/", "pki", VERSION);
+        mount("ssh/", "ssh", VERSION);
+        cluster.one.put(
+                " sys/plugins/catalog",
+                data(
+                        "\"detailed\": [{\"type\": \"secret\", \"name\": \"ssh\", \"sha256\": \"ab\"}]"));
+        try (HttpCluster connected = cluster.one.cluster(Product.VAULT_COMMUNITY, "2.0.1")) {
+            PlayedCluster.last(connected);
+
+            assertEquals(
+                    List.of("pki0/", "ssh/"),
+                    connected.readExternalMounts().rows().stream()
+                            .filter(row -> row.running().builtin())
+                            .map(row -> row.mount().path().value())
+                            .sorted()
+                            .toList());
+        }
+    }
+
     @Test
     void aPluginThatOnlyAnotherNamespaceUsesCounts() {
         for (NamespaceServer node : cluster.nodes) {

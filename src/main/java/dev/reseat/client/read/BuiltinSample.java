@@ -33,8 +33,8 @@ final class BuiltinSample {
         }
     }
 
-    /// A mount that lists another build than the rest has not started with them.
-    private record Group(NodeAddress node, Builtin plugin, PluginBuild running) {}
+    /// A mount that lists another build than the rest, or is set to another version, has not started with them.
+    private record Group(NodeAddress node, Builtin plugin, PluginBuild running, String setTo) {}
 
     /// @param listed the rows of external and builtin mounts
     /// @param wasDown true for a row that is probed in any case
@@ -43,8 +43,9 @@ final class BuiltinSample {
         Map<Group, MountLocation> chosen = new HashMap<>();
         for (Row row : listed) {
             if (isBuiltin(row)) {
+                String setTo = new PluginBuild(row.setTo(), "").builtin() ? "" : row.setTo();
                 chosen.merge(
-                        new Group(row.node(), Builtin.of(row), row.running()),
+                        new Group(row.node(), Builtin.of(row), row.running(), setTo),
                         row.mount(),
                         BinaryOperator.minBy(PREFERRED));
                 if (wasDown.test(row)) {

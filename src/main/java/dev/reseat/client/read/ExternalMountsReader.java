@@ -5,6 +5,7 @@ import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.snapshot.Balancing;
@@ -14,6 +15,7 @@ import dev.reseat.vault.snapshot.ExternalMounts.Host;
 import dev.reseat.vault.snapshot.ExternalMounts.Reply;
 import dev.reseat.vault.snapshot.ExternalMounts.Row;
 import dev.reseat.vault.snapshot.MissedMoves;
+import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.snapshot.OtherTables;
@@ -37,6 +39,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Reads external mounts of many namespaces, as each node that runs plugins lists them. Create a new reader for each
 /// reading.
@@ -70,8 +73,20 @@ public final class ExternalMountsReader {
     }
 
     /// Reads all lists. Never fails: unreadable lists become gaps.
-    public ExternalMounts read(Part<List<Node>> nodes) {
-        return read(nodes, this::tables, Mount::external);
+    ///
+    /// @param catalog the last one that was read, if any
+    public ExternalMounts read(Part<List<Node>> nodes, @Nullable Catalog catalog) {
+        Part<Catalog> known =
+                catalog == null ? new Part.Awaited<>() : new Part.Known<>(catalog, clock.instant());
+        return read(nodes, this::tables, m -> m.external() || startsExternal(m, known));
+    }
+
+    /// Such a mount still lists the builtin after its external plugin has failed to start.
+    private static boolean startsExternal(Mount mount, Part<Catalog> catalog) {
+        return mount.canFailToStart()
+                && (OtherTables.mayNeedCatalog(mount)
+                        || (NextStart.of(mount, catalog) instanceof NextStart.Row next
+                                && !next.plugin().builtin()));
     }
 
     /// Reads all lists but those of the active node that a refresh has just read. Adds rows for builtin mounts, from which
