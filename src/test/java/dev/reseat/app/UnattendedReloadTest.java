@@ -4,12 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.FakeKeychain;
 import dev.reseat.practice.BadDay;
 import dev.reseat.practice.PracticeCluster;
 import dev.reseat.practice.SimulatedServer;
+import dev.reseat.profile.Defaults;
+import dev.reseat.profile.Directories;
 import dev.reseat.session.ExitCode;
 import dev.reseat.tour.ModelThread;
 import dev.reseat.tour.Tour;
+import dev.reseat.tunnel.Tunnels;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +55,14 @@ class UnattendedReloadTest {
     private int run(Map<String, String> variables) throws ModelThread.Stuck {
         try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
             ModelThread models = new ModelThread(thread);
-            try (App app = models.call(() -> OpenProgram.app(folder, variables, thread))) {
+            UserEnvironment user =
+                    new UserEnvironment(
+                            new Directories(folder, folder, folder),
+                            variables,
+                            new Defaults(Map.of(), List.of()),
+                            new FakeKeychain(),
+                            new Tunnels(Map.of()));
+            try (App app = models.call(() -> new App(user, thread, signIn -> signIn))) {
                 return new Tour(options.tourInto(folder), app.tourProgram(), models, lines::add)
                         .walk();
             }
