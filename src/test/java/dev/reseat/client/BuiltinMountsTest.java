@@ -37,6 +37,7 @@ import mockwebserver3.MockResponse;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A builtin mount that failed to start still lists its version, so one mount of each builtin is probed.
@@ -117,6 +118,15 @@ class BuiltinMountsTest {
                 List.of(" pki" + (mounts - 1) + "/reseat-probe", " ssh/reseat-probe");
         cluster.nodes.forEach(node -> assertEquals(expected, probes(node)));
         assertTrue(now.snapshot().external().rows().stream().noneMatch(r -> r.running().builtin()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"403, false", "404, false", "502, true"})
+    void aGatewayThatBlocksThePathRaisesNoAlarmButOneThatFailsDoes(int status, boolean alarm) {
+        mountPki(1);
+        cluster.nodes.forEach(node -> answers(node, "pki0/", answer(status, "<html>nginx</html>")));
+
+        assertEquals(alarm ? List.of(Concern.UNREAD) : List.of(), concerns(cluster.read()));
     }
 
     @Test
