@@ -5,6 +5,8 @@ import dev.reseat.vault.answer.ServerTime;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeMounts;
@@ -72,7 +74,12 @@ public final class NodeBadge {
         Namespace here = assessment.snapshot().namespace();
         List<String> failedMounts = subjects(failed.stream().filter(f -> !f.ofConnection()), here);
         List<String> connections =
-                subjects(failed.stream().filter(FailedReload::ofConnection), here);
+                Stream.concat(
+                                subjects(failed.stream().filter(FailedReload::ofConnection), here)
+                                        .stream(),
+                                cannotStartAt(node, assessment.snapshot()))
+                        .distinct()
+                        .toList();
         return Stream.of(
                         about(
                                 Trouble.UNHEALTHY,
@@ -112,6 +119,19 @@ public final class NodeBadge {
                 .filter(f -> f.node().is(node) && (f.ofConnection() || !f.suspected()))
                 .filter(f -> node.active() || (standbysRun && !f.ofConnection()))
                 .toList();
+    }
+
+    private static Stream<String> cannotStartAt(Node node, ClusterSnapshot snapshot) {
+        if (!node.active()) {
+            return Stream.empty();
+        }
+        return snapshot
+                .databases()
+                .known()
+                .orElse(Databases.NONE)
+                .cannotStart(snapshot.traits())
+                .stream()
+                .map(DatabaseConnection::label);
     }
 
     private static List<String> subjects(Stream<FailedReload> failures, Namespace here) {

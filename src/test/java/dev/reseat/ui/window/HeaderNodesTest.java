@@ -13,10 +13,13 @@ import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /// The header's lamps and their count say what the nodes' cards say.
@@ -98,6 +101,27 @@ class HeaderNodesTest {
                 "reachable",
                 "1 mount differs",
                 "1 mount differs");
+    }
+
+    @Test
+    void aConnectionThatCannotStartItsPluginMarksTheActiveNode() {
+        assertShows(
+                withConnectionThatRuns(null),
+                "3 nodes · 1 with a failure",
+                "1 connection failed",
+                "reachable",
+                "reachable");
+        assertShows(
+                withConnectionThatRuns("v1.0.0"), "3 nodes", "reachable", "reachable", "reachable");
+    }
+
+    private static Assessment withConnectionThatRuns(@Nullable String version) {
+        DatabaseConnection main =
+                new DatabaseConnection(new MountPath("db/"), "main", "pg", "v1.0.0", version);
+        return Assessment.of(
+                Example.snapshot(Example.VAULT_1_20, List.of(), List.of())
+                        .withDatabases(
+                                Example.known(new Databases(List.of(main), List.of(), false))));
     }
 
     @Test

@@ -134,7 +134,9 @@ class EveryRunOnScreenTest {
         boolean shown = target == Target.ENGINE;
         assertEquals(shown ? "can’t start its plugin" : "", window.stateInTable("db/ › main"));
         assertTrue(window.elements(Element::part).allMatch(e -> e.problem().isEmpty()));
-        assertEquals(List.of("reachable · 2.7.2"), window.words("bao-0"));
+        assertEquals(
+                List.of(shown ? "1 connection failed" : "reachable · 2.7.2"),
+                window.words("bao-0"));
     }
 
     @Test
