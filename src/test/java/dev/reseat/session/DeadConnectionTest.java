@@ -59,6 +59,8 @@ class DeadConnectionTest {
     private static final List<Health.Concern> FAILED = List.of(Health.Concern.LAST_RELOAD_FAILED);
 
     @TempDir private Path folder;
+
+    @SuppressWarnings("NullAway.Init")
     private FailureRig rig;
 
     private void open(ServerTraits server, Catalog catalog, DatabaseConnection... all)

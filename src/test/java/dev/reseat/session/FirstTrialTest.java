@@ -54,6 +54,8 @@ class FirstTrialTest {
     private static final String SHARED_FILE = "docs";
 
     private final FakeRuns runs = FakeRuns.willing();
+
+    @SuppressWarnings("NullAway.Init")
     private Session session;
 
     private static ClusterSnapshot cluster(ServerTraits traits, PluginBuild runs, String newFile) {

@@ -76,6 +76,8 @@ class ConnectionResetsTest {
     private Predicate<String> verifies = _ -> true;
     private Function<String, Answer> answers = _ -> RecordedCalls.DONE;
     private List<FailedReload> remembered = List.of();
+
+    @SuppressWarnings("NullAway.Init")
     private ScriptedCluster cluster;
 
     private static Answer failed(String words) {
