@@ -16,17 +16,26 @@ import org.jspecify.annotations.Nullable;
 /// A row of the Nodes table.
 ///
 /// @param echo age of its last echo to the active node
+/// @param hasProblem true if the header counts it, with any kind of trouble
 /// @param place its address without what all nodes have in common
 record NodeRow(
-        Node node, String echo, BadgeText seen, Membership raft, String place, String shortName)
+        Node node,
+        String echo,
+        BadgeText seen,
+        boolean hasProblem,
+        Membership raft,
+        String place,
+        String shortName)
         implements Row {
     static NodeRow of(
             Node node, Assessment assessment, Instant now, CommonAddress common, NodeNames names) {
+        NodeBadge.Shown shown = NodeBadge.shown(node, assessment);
         return new NodeRow(
                 node,
                 NodeBadge.heartbeat(node, assessment.snapshot(), now)
                         .orElse(Messages.text("mounts.nothing")),
-                NodeBadge.of(node, assessment),
+                shown.badge(),
+                shown.trouble() != NodeBadge.Trouble.NONE,
                 Membership.of(node, assessment.snapshot().raft()),
                 address(node, common.without(node.published().value())),
                 names.shorten(node.name()));

@@ -121,7 +121,7 @@ public final class NodesModel {
     private static List<Facet<NodeRow>> facets() {
         return List.of(
                 new Facet<>("all", Messages.text("nodes.all"), _ -> true),
-                new Facet<>("trouble", Messages.text("nodes.trouble"), r -> r.seen().bad()));
+                new Facet<>("trouble", Messages.text("nodes.trouble"), NodeRow::hasProblem));
     }
 
     private void follow(Optional<Assessment> newest) {

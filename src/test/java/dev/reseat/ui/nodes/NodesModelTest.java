@@ -3,6 +3,7 @@ package dev.reseat.ui.nodes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.SampleNodes;
@@ -14,6 +15,9 @@ import dev.reseat.ui.table.Views;
 import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
+import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.Databases;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
@@ -59,6 +63,22 @@ class NodesModelTest {
                 "No answer from https://bao-4.eu.example.com:8200 within 10 s. Check that the server is up and"
                         + " that no proxy or firewall drops the connection, then try again.",
                 row("bao-4").seen().why());
+    }
+
+    @Test
+    void aNodeWithAFailedConnectionIsAmongTheProblems() {
+        DatabaseConnection dead =
+                new DatabaseConnection(new MountPath("db/"), "main", "pg", "v1.0.0", null);
+        snapshots.publish(
+                Example.snapshot(Example.VAULT_1_20, List.of(), List.of())
+                        .withDatabases(
+                                Example.known(new Databases(List.of(dead), List.of(), false))));
+
+        model.table().data().facetProperty().set(1);
+
+        assertEquals(
+                List.of("bao-0"),
+                model.table().data().rows().stream().map(r -> r.node().name()).toList());
     }
 
     @Test
