@@ -27,8 +27,6 @@ import dev.reseat.app.Main;
 import dev.reseat.client.HttpCluster;
 import dev.reseat.client.http.RequestPace;
 import dev.reseat.client.send.ReloadSender;
-import dev.reseat.reload.advice.NextConnectionMove;
-import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.adviser.ClearingReload;
 import dev.reseat.reload.adviser.MountAdvice;
 import dev.reseat.reload.adviser.MoveAlong;
@@ -36,6 +34,8 @@ import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.execute.EventRecorder;
 import dev.reseat.reload.execute.Runner;
+import dev.reseat.reload.memory.NextConnectionMove;
+import dev.reseat.reload.memory.NextStep;
 import dev.reseat.reload.plan.Planner;
 import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.session.Runs;
@@ -301,7 +301,7 @@ class ArchitectureTest {
                 noClasses()
                         .that()
                         .resideOutsideOfPackages(
-                                "dev.reseat.reload.advice", "dev.reseat.reload.adviser")
+                                "dev.reseat.reload.memory", "dev.reseat.reload.adviser")
                         .should()
                         .accessTargetWhere(target(owner(advice)).and(target(name("<init>"))))
                         .orShould()

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.adviser.ManualStep;
+import dev.reseat.reload.memory.NextStep;
 import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.vault.PluginErrorGuide;

@@ -2,9 +2,9 @@ package dev.reseat.cli;
 
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadChoice;
-import dev.reseat.reload.advice.NextStep;
-import dev.reseat.reload.advice.Unpinning;
-import dev.reseat.reload.advice.WayBack;
+import dev.reseat.reload.memory.NextStep;
+import dev.reseat.reload.memory.Unpinning;
+import dev.reseat.reload.memory.WayBack;
 import dev.reseat.session.CheckedRun;
 import dev.reseat.session.ChoiceBuilder;
 import java.util.List;

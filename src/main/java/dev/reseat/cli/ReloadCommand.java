@@ -4,7 +4,7 @@ import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.ReloadTarget.Connections.Config;
-import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.memory.NextStep;
 import dev.reseat.session.CheckedRun;
 import dev.reseat.session.ChoiceBuilder;
 import dev.reseat.session.Connection;

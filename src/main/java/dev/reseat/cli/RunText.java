@@ -7,7 +7,7 @@ import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.Remark;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.advice.RunFailures;
+import dev.reseat.reload.memory.RunFailures;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;

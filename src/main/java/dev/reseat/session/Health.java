@@ -1,6 +1,6 @@
 package dev.reseat.session;
 
-import dev.reseat.reload.advice.RunFailures;
+import dev.reseat.reload.memory.RunFailures;
 import dev.reseat.reload.plan.ExpectedNodes;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.address.NodeAddress;

@@ -1,12 +1,12 @@
 package dev.reseat.session;
 
 import dev.reseat.reload.RunId;
-import dev.reseat.reload.advice.Ledger;
-import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.adviser.PastRuns;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.journal.TouchedItem;
+import dev.reseat.reload.memory.Ledger;
+import dev.reseat.reload.memory.RunSeries;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;

@@ -2,11 +2,11 @@ package dev.reseat.session;
 
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunId;
-import dev.reseat.reload.advice.Ledger;
-import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.Journal.Outline;
 import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.memory.Ledger;
+import dev.reseat.reload.memory.RunSeries;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.address.Site;
 import dev.reseat.vault.plugins.MountPath;

@@ -6,7 +6,7 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunningNodes;
 import dev.reseat.reload.ScopeText;
-import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.memory.NextStep;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;

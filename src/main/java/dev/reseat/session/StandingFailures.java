@@ -1,8 +1,8 @@
 package dev.reseat.session;
 
-import dev.reseat.reload.advice.Ledger;
 import dev.reseat.reload.execute.NodeRestarts;
 import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.memory.Ledger;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.MountReading;

@@ -13,7 +13,7 @@ import dev.reseat.release.ProgramCheck;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Stop;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.memory.NextStep;
 import dev.reseat.session.Health;
 import dev.reseat.session.Refusal;
 import java.io.IOException;

@@ -2,12 +2,12 @@ package dev.reseat.fakes;
 
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.advice.NextStep;
-import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.adviser.Adviser;
 import dev.reseat.reload.adviser.ConnectionRules;
 import dev.reseat.reload.execute.CheckAgain;
 import dev.reseat.reload.execute.RunClock;
+import dev.reseat.reload.memory.NextStep;
+import dev.reseat.reload.memory.RunSeries;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.ReloadResults;
 import dev.reseat.vault.Cluster;

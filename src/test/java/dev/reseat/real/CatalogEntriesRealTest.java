@@ -21,7 +21,7 @@ import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.memory.NextStep;
 import dev.reseat.reload.plan.InheritedSettings;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.Await;

@@ -8,7 +8,7 @@ import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.ConnectionResult.State;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Verdict.Word;
-import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.memory.NextStep;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.AttentionNeeded;
 import dev.reseat.servers.Product;

@@ -8,7 +8,7 @@ import dev.reseat.fakes.Plans;
 import dev.reseat.real.fixtures.Operator;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.memory.NextStep;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.PluginFile;

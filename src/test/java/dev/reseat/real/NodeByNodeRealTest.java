@@ -15,7 +15,7 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.memory.NextStep;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.PlainSuccess;

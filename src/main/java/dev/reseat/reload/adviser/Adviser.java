@@ -1,9 +1,9 @@
 package dev.reseat.reload.adviser;
 
-import dev.reseat.reload.advice.FollowUp;
-import dev.reseat.reload.advice.NextStep;
-import dev.reseat.reload.advice.NextStep.Kind;
-import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.memory.FollowUp;
+import dev.reseat.reload.memory.NextStep;
+import dev.reseat.reload.memory.NextStep.Kind;
+import dev.reseat.reload.memory.RunSeries;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;

@@ -1,7 +1,7 @@
 package dev.reseat.reload.adviser;
 
 import dev.reseat.reload.RunId;
-import dev.reseat.reload.advice.Repair;
+import dev.reseat.reload.memory.Repair;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;

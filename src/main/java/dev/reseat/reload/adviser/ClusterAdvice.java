@@ -1,8 +1,8 @@
 package dev.reseat.reload.adviser;
 
 import dev.reseat.reload.RunId;
-import dev.reseat.reload.advice.NextStep;
-import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.memory.NextStep;
+import dev.reseat.reload.memory.RunSeries;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.plugins.Mount;

@@ -2,8 +2,8 @@ package dev.reseat.reload.adviser;
 
 import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.ReloadEvent;
-import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.adviser.Preparations.Needed;
+import dev.reseat.reload.memory.FollowUp;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.text.Plurals;

@@ -1,7 +1,7 @@
 package dev.reseat.reload.adviser;
 
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.advice.Repair;
+import dev.reseat.reload.memory.Repair;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.ReloadResults;

@@ -2,7 +2,7 @@ package dev.reseat.reload.adviser;
 
 import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.advice.FollowUp;
+import dev.reseat.reload.memory.FollowUp;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.Plugin;

@@ -1,8 +1,8 @@
 package dev.reseat.reload.adviser;
 
-import dev.reseat.reload.advice.FollowUp;
-import dev.reseat.reload.advice.NextStep.Kind;
-import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.memory.FollowUp;
+import dev.reseat.reload.memory.NextStep.Kind;
+import dev.reseat.reload.memory.RunSeries;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.reseat.reload.adviser;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.memory.NextStep;
 import dev.reseat.vault.snapshot.Assessment;
 import java.util.List;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package dev.reseat.reload.adviser;
 
 import dev.reseat.reload.RunName;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.advice.FollowUp;
-import dev.reseat.reload.advice.NextStep.Kind;
+import dev.reseat.reload.memory.FollowUp;
+import dev.reseat.reload.memory.NextStep.Kind;
 import dev.reseat.reload.state.ReloadRun;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.reseat.reload.adviser;
 
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.advice.FailedReplacement;
+import dev.reseat.reload.memory.FailedReplacement;
 import dev.reseat.reload.plan.FileChecks;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.answer.Probe;

@@ -2,8 +2,8 @@ package dev.reseat.reload.adviser;
 
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
-import dev.reseat.reload.advice.FollowUp;
-import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.memory.FollowUp;
+import dev.reseat.reload.memory.NextStep;
 import dev.reseat.reload.plan.ExpectedNodes;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.text.Plurals;

@@ -2,8 +2,8 @@ package dev.reseat.reload.adviser;
 
 import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.advice.FollowUp;
-import dev.reseat.reload.advice.NextStep.Kind;
+import dev.reseat.reload.memory.FollowUp;
+import dev.reseat.reload.memory.NextStep.Kind;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.vault.answer.Probe;

@@ -1,6 +1,6 @@
 package dev.reseat.reload.adviser;
 
-import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.memory.RunSeries;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;

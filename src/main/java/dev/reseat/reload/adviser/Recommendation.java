@@ -2,8 +2,8 @@ package dev.reseat.reload.adviser;
 
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.execute.CheckAgain;
+import dev.reseat.reload.memory.FollowUp;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.UnnamedFailure;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.reseat.reload.adviser;
 
-import dev.reseat.reload.advice.FollowUp;
+import dev.reseat.reload.memory.FollowUp;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;

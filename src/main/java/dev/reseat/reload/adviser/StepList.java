@@ -1,9 +1,9 @@
 package dev.reseat.reload.adviser;
 
-import dev.reseat.reload.advice.FollowUp;
-import dev.reseat.reload.advice.NextStep.Kind;
-import dev.reseat.reload.advice.WayBack;
 import dev.reseat.reload.adviser.NextSteps.Offer;
+import dev.reseat.reload.memory.FollowUp;
+import dev.reseat.reload.memory.NextStep.Kind;
+import dev.reseat.reload.memory.WayBack;
 import dev.reseat.reload.state.RefusedScope;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.snapshot.Assessment;

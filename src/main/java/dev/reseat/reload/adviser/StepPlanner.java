@@ -1,7 +1,7 @@
 package dev.reseat.reload.adviser;
 
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.advice.FollowUp;
+import dev.reseat.reload.memory.FollowUp;
 import dev.reseat.reload.state.ReloadRun;
 
 /// Tries steps out for the [Adviser]. Sends nothing.

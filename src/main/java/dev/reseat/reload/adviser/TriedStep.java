@@ -1,7 +1,7 @@
 package dev.reseat.reload.adviser;
 
-import dev.reseat.reload.advice.FollowUp;
-import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.memory.FollowUp;
+import dev.reseat.reload.memory.NextStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -8,7 +8,7 @@ import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RiskKind;
-import dev.reseat.reload.advice.RestoredFiles;
+import dev.reseat.reload.memory.RestoredFiles;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.Catalog;

@@ -11,7 +11,7 @@ import dev.reseat.reload.RunningNodes;
 import dev.reseat.reload.StartEvidence;
 import dev.reseat.reload.Step;
 import dev.reseat.reload.TokenUses;
-import dev.reseat.reload.advice.WayBack;
+import dev.reseat.reload.memory.WayBack;
 import dev.reseat.reload.verdict.TestSentences;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.snapshot.Assessment;

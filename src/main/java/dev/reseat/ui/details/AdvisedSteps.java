@@ -1,15 +1,15 @@
 package dev.reseat.ui.details;
 
 import dev.reseat.reload.PlannedNode;
-import dev.reseat.reload.advice.FollowUp;
-import dev.reseat.reload.advice.NextConnectionMove;
-import dev.reseat.reload.advice.NextStep;
-import dev.reseat.reload.advice.NextStep.Kind;
-import dev.reseat.reload.advice.WayBack;
 import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.reload.adviser.MountAdvice;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.NextSteps.Offer;
+import dev.reseat.reload.memory.FollowUp;
+import dev.reseat.reload.memory.NextConnectionMove;
+import dev.reseat.reload.memory.NextStep;
+import dev.reseat.reload.memory.NextStep.Kind;
+import dev.reseat.reload.memory.WayBack;
 import dev.reseat.text.Plurals;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;

@@ -2,7 +2,7 @@ package dev.reseat.ui.details;
 
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
-import dev.reseat.reload.advice.FollowUp;
+import dev.reseat.reload.memory.FollowUp;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.MountPath;

@@ -8,7 +8,7 @@ import dev.reseat.reload.ReloadEvent.DownMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget.Connections.Config;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.advice.RunFailures;
+import dev.reseat.reload.memory.RunFailures;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.Progress;

@@ -1,8 +1,8 @@
 package dev.reseat.ui.text;
 
-import dev.reseat.reload.advice.NextStep;
 import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.reload.adviser.NextSteps;
+import dev.reseat.reload.memory.NextStep;
 import dev.reseat.reload.shell.CopyScript;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.plugins.Plugin;

@@ -7,7 +7,7 @@ import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.advice.RunSeries;
+import dev.reseat.reload.memory.RunSeries;
 import dev.reseat.vault.snapshot.Assessment;
 import org.junit.jupiter.api.Test;
 

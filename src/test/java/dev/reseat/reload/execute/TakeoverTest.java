@@ -24,7 +24,7 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.SimulatedRun;
 import dev.reseat.reload.Verdict;
-import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.memory.NextStep;
 import dev.reseat.reload.plan.CheckedPlans;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.EventText;

@@ -12,7 +12,7 @@ import dev.reseat.fakes.SampleNodes;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
-import dev.reseat.reload.advice.Ledger;
+import dev.reseat.reload.memory.Ledger;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.FailedRequest;

@@ -8,7 +8,7 @@ import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadScope;
-import dev.reseat.reload.advice.Ledger;
+import dev.reseat.reload.memory.Ledger;
 import dev.reseat.ui.kit.card.TextLine;
 import dev.reseat.ui.text.ErrorText;
 import dev.reseat.vault.answer.Answer;

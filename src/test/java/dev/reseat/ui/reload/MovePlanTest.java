@@ -11,7 +11,7 @@ import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
-import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.memory.NextStep;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.session.Scope;
 import dev.reseat.session.VersionOptions;

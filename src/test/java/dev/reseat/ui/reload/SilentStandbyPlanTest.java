@@ -9,7 +9,7 @@ import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.Replies;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.memory.NextStep;
 import dev.reseat.session.Scope;
 import dev.reseat.vault.answer.ServerTime;
 import dev.reseat.vault.plugins.MountPath;

@@ -8,7 +8,7 @@ import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadScope;
-import dev.reseat.reload.advice.Ledger;
+import dev.reseat.reload.memory.Ledger;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;

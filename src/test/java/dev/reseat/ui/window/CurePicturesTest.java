@@ -8,7 +8,7 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadScope;
-import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.memory.NextStep;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.vault.address.Namespace;

@@ -8,7 +8,7 @@ import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.advice.Ledger;
+import dev.reseat.reload.memory.Ledger;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.StopConditions;
 import dev.reseat.ui.window.fixtures.Gallery;

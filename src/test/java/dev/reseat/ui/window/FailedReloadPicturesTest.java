@@ -10,7 +10,7 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
-import dev.reseat.reload.advice.Ledger;
+import dev.reseat.reload.memory.Ledger;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.session.Scope;
 import dev.reseat.ui.state.DetailsTarget;

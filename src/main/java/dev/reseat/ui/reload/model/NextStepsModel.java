@@ -1,8 +1,8 @@
 package dev.reseat.ui.reload.model;
 
-import dev.reseat.reload.advice.RunSeries;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.Recommendation;
+import dev.reseat.reload.memory.RunSeries;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.AttentionNeeded;

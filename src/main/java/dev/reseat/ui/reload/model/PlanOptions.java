@@ -7,7 +7,7 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadChoice.Pinning;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
-import dev.reseat.reload.advice.NextStep;
+import dev.reseat.reload.memory.NextStep;
 import dev.reseat.session.ChoiceBuilder;
 import dev.reseat.session.Scope;
 import dev.reseat.session.VersionOptions;

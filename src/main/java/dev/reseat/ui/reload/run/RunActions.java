@@ -1,7 +1,7 @@
 package dev.reseat.ui.reload.run;
 
 import dev.reseat.reload.RunId;
-import dev.reseat.reload.advice.FollowUp;
+import dev.reseat.reload.memory.FollowUp;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.vault.address.Namespace;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.reseat.ui.reload.run;
 
-import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.execute.CheckAgain;
+import dev.reseat.reload.memory.FollowUp;
 import dev.reseat.reload.state.StepState;
 import dev.reseat.text.Plurals;
 import dev.reseat.ui.kit.ClickGuard;

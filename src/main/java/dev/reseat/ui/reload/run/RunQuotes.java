@@ -1,7 +1,7 @@
 package dev.reseat.ui.reload.run;
 
 import dev.reseat.reload.ReloadEvent;
-import dev.reseat.reload.advice.RunFailures;
+import dev.reseat.reload.memory.RunFailures;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.FirstError;
 import dev.reseat.reload.state.NodeLogs;

@@ -2,8 +2,8 @@ package dev.reseat.ui.reload.run;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.reseat.reload.advice.FollowUp;
 import dev.reseat.reload.adviser.NextSteps;
+import dev.reseat.reload.memory.FollowUp;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.ui.kit.card.Action;

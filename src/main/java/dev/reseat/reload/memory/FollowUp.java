@@ -1,4 +1,4 @@
-package dev.reseat.reload.advice;
+package dev.reseat.reload.memory;
 
 /// A change that the user can plan after a run: of mounts or the active node, or of database connections.
 public sealed interface FollowUp permits NextStep, NextConnectionMove {

@@ -1,4 +1,4 @@
-package dev.reseat.reload.advice;
+package dev.reseat.reload.memory;
 
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.plugins.Catalog;

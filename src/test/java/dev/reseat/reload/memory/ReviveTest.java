@@ -1,4 +1,4 @@
-package dev.reseat.reload.advice;
+package dev.reseat.reload.memory;
 
 import static dev.reseat.fakes.Example.BAO_2_7;
 import static dev.reseat.fakes.Plans.NEW;

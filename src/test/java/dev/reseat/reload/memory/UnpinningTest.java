@@ -1,4 +1,4 @@
-package dev.reseat.reload.advice;
+package dev.reseat.reload.memory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

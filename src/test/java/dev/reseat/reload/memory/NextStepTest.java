@@ -1,4 +1,4 @@
-package dev.reseat.reload.advice;
+package dev.reseat.reload.memory;
 
 import static dev.reseat.fakes.Example.BAO_2_6;
 import static dev.reseat.fakes.Example.BAO_2_7;
@@ -15,7 +15,7 @@ import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.SimulatedRun;
-import dev.reseat.reload.advice.NextStep.Kind;
+import dev.reseat.reload.memory.NextStep.Kind;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.answer.Answer;
 import java.util.List;

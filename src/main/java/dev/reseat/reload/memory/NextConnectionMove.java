@@ -1,4 +1,4 @@
-package dev.reseat.reload.advice;
+package dev.reseat.reload.memory;
 
 import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.PlannedConnection;
@@ -6,7 +6,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget.Connections;
 import dev.reseat.reload.ReloadTarget.Connections.Config;
 import dev.reseat.reload.Step;
-import dev.reseat.reload.advice.NextStep.Kind;
+import dev.reseat.reload.memory.NextStep.Kind;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.StepState;

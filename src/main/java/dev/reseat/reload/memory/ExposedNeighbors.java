@@ -1,4 +1,4 @@
-package dev.reseat.reload.advice;
+package dev.reseat.reload.memory;
 
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.state.Cell;
