@@ -18,13 +18,9 @@ import dev.reseat.servers.RealPlugins;
 import dev.reseat.servers.RealServer;
 import dev.reseat.servers.VaultBinary;
 import dev.reseat.vault.Cluster;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,7 +34,7 @@ class StatusRealTest {
     @TempDir private Path folder;
 
     @Test
-    void onOpenBao() throws IOException {
+    void onOpenBao() {
         try (DevServer server = DevServer.start("status-bao", BaoBinary.standard())) {
             mount(server);
             theDocumentedPolicyPasses(server);
@@ -51,7 +47,7 @@ class StatusRealTest {
 
     @Test
     @RealServer(Product.VAULT)
-    void onVault() throws IOException {
+    void onVault() {
         try (DevServer server = DevServer.start("status-vault", VaultBinary.standard())) {
             mount(server);
             theDocumentedPolicyPasses(server);
@@ -212,13 +208,13 @@ class StatusRealTest {
         server.api().delete(quota).ok();
     }
 
-    private void aTaintedMountIsDown(DevServer server) throws IOException {
+    private void aTaintedMountIsDown(DevServer server) {
         server.api().post("docs/put/a", Map.of("v", "1")).ok();
         engine.removeFrom(server.node().pluginDirectory());
-        sealAndUnseal(server);
+        server.sealAndUnseal();
         server.api().delete("sys/mounts/docs");
         engine.installInto(server.node().pluginDirectory());
-        sealAndUnseal(server);
+        server.sealAndUnseal();
         CommandUser user = user(server, server.rootToken());
 
         Result status = user.json("status --check").ends(3).says("No reload cures");
@@ -245,15 +241,5 @@ class StatusRealTest {
                                 step.path("kind").asString().equals("GO_BACK")
                                         && step.path("recommended").asBoolean()),
                 move::err);
-    }
-
-    private static void sealAndUnseal(DevServer server) throws IOException {
-        Matcher key =
-                Pattern.compile("Unseal Key: (\\S+)")
-                        .matcher(Files.readString(server.node().log()));
-        assertTrue(key.find());
-        server.api().put("sys/seal", Map.of()).ok();
-        server.api().put("sys/unseal", Map.of("key", key.group(1))).ok();
-        Await.until("the server is active", () -> server.node().api().health() == 200);
     }
 }

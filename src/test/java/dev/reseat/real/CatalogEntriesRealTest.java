@@ -41,13 +41,9 @@ import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.MountState;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -255,22 +251,7 @@ class CatalogEntriesRealTest {
             }
         }
         api.put("sys/raw/core/mounts", Map.of("value", table.toString())).ok();
-        // The server answers before it prints its key.
-        String key = Await.value("the unseal key", Await.PATIENCE, () -> unsealKey(server));
-        api.put("sys/seal", Map.of()).ok();
-        api.put("sys/unseal", Map.of("key", key)).ok();
-        Await.until("it is active again", () -> api.health() == 200);
-    }
-
-    private static @Nullable String unsealKey(DevServer server) {
-        try {
-            Matcher key =
-                    Pattern.compile("Unseal Key: (\\S+)\\s")
-                            .matcher(Files.readString(server.node().log()));
-            return key.find() ? key.group(1) : null;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        server.sealAndUnseal();
     }
 
     /// The server takes the setting and the reload, and starts no program.

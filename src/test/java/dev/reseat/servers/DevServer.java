@@ -1,14 +1,22 @@
 package dev.reseat.servers;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// A single `bao` or `vault` in dev mode on loopback: in memory, unsealed, with a plugin directory and an audit file.
 public final class DevServer implements AutoCloseable {
     private static final int TRIES = 3;
+    private static final Pattern UNSEAL_KEY = Pattern.compile("Unseal Key: (\\S+)\\s");
 
     private final ServerFolder folder;
     private final ServerNode node;
@@ -119,6 +127,24 @@ public final class DevServer implements AutoCloseable {
         for (PluginFile plugin : plugins) {
             plugin.installInto(node.pluginDirectory());
             setUp().register(plugin);
+        }
+    }
+
+    /// Seals and unseals the server, which starts every mount again.
+    public void sealAndUnseal() {
+        // The server answers for some seconds before it prints its key.
+        String key = Await.value("the unseal key", Await.PATIENCE, this::printedKey);
+        api().put("sys/seal", Map.of()).ok();
+        api().put("sys/unseal", Map.of("key", key)).ok();
+        Await.until("the server is active again", () -> node.api().health() == 200);
+    }
+
+    private @Nullable String printedKey() {
+        try {
+            Matcher key = UNSEAL_KEY.matcher(Files.readString(node.log()));
+            return key.find() ? key.group(1) : null;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
