@@ -279,7 +279,7 @@ final class Meaning {
         String lacks =
                 part instanceof Part.Partial<List<Node>> p
                         ? p.why() instanceof VaultFailure.Denied d
-                                ? ", lacks " + d.right()
+                                ? ", lacks " + d.right().needed()
                                 : ", maybe more"
                         : "";
         return nodes(value(part)) + lacks;

@@ -15,7 +15,7 @@ final class Sayings {
 
     static String of(VaultFailure why) {
         return switch (why) {
-            case VaultFailure.Denied d -> "denied " + d.right();
+            case VaultFailure.Denied d -> "denied " + d.right().needed();
             case VaultFailure.TokenRefused _ -> "bad token";
             case VaultFailure.Sealed s -> s.seal().label();
             case VaultFailure.RateLimited _ -> "rate limit";

@@ -13,6 +13,7 @@ import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.RaftPosition;
+import dev.reseat.vault.answer.RequiredRight;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.answer.ServerTime;
 import dev.reseat.vault.answer.VaultFailure;
@@ -164,13 +165,19 @@ public final class Example {
         return new Part.Known<>(value, START);
     }
 
+    /// @param words such as `read on sys/mounts`
+    public static RequiredRight right(String words) {
+        String[] parts = words.split(" on ", 2);
+        return new RequiredRight(parts[0], parts[1]);
+    }
+
     public static <T> Part<T> denied(String right) {
-        return new Part.Unreadable<>(new VaultFailure.Denied(tried(), right));
+        return new Part.Unreadable<>(new VaultFailure.Denied(tried(), right(right)));
     }
 
     /// What a token without this right sees.
     public static <T> Part<T> partial(T value, String right) {
-        return new Part.Partial<>(value, START, new VaultFailure.Denied(tried(), right));
+        return new Part.Partial<>(value, START, new VaultFailure.Denied(tried(), right(right)));
     }
 
     /// A node that nobody can reach.

@@ -182,7 +182,8 @@ public final class SampleCluster {
 
     private static <T> Part<T> denied(String path, String right) {
         return new Part.Unreadable<>(
-                new VaultFailure.Denied(new FailedRequest("GET", ADDRESS, path), right));
+                new VaultFailure.Denied(
+                        new FailedRequest("GET", ADDRESS, path), Example.right(right)));
     }
 
     private static <T> Part<T> known(T value) {

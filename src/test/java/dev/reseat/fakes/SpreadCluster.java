@@ -31,7 +31,8 @@ public final class SpreadCluster {
 
     private static VaultFailure denied(String right) {
         return new VaultFailure.Denied(
-                new FailedRequest("GET", SampleCluster.ADDRESS, "/v1/sys/mounts"), right);
+                new FailedRequest("GET", SampleCluster.ADDRESS, "/v1/sys/mounts"),
+                Example.right(right));
     }
 
     public static NamespaceTree tree() {

@@ -425,8 +425,11 @@ class EnterpriseReportsTest {
     static Stream<UnaryOperator<ClusterSnapshot>> uncountable() {
         return Stream.of(
                 s -> s.withReplication(Example.known(new Replication(List.of("eu"), List.of()))),
-                s -> s.withReplication(Example.denied("read")),
-                s -> s.withNodes(Example.partial(s.nodes().known().orElseThrow(), "read")));
+                s -> s.withReplication(Example.denied("read on sys/replication/status")),
+                s ->
+                        s.withNodes(
+                                Example.partial(
+                                        s.nodes().known().orElseThrow(), "read on sys/ha-status")));
     }
 
     @ParameterizedTest

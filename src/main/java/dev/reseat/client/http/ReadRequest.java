@@ -6,6 +6,7 @@ import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.PlannedRequest;
 import dev.reseat.vault.answer.PlannedRequest.Header;
+import dev.reseat.vault.answer.RequiredRight;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.MountPath;
 import java.nio.charset.StandardCharsets;
@@ -20,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 /// A read request without the token.
 ///
 /// @param path with `/v1/` and without query, for messages
-/// @param right the right that the token needs, such as `read on sys/mounts`
+/// @param right the right that the token needs
 /// @param body JSON for the one read that is a POST; null for a GET
 public record ReadRequest(
         NodeAddress at,
         String path,
         HttpUrl url,
         Headers headers,
-        String right,
+        RequiredRight right,
         @Nullable String body) {
     /// Header that proves to servers that the request doesn't come from a tricked browser.
     static final String REQUEST = "X-Vault-Request";
@@ -80,7 +81,7 @@ public record ReadRequest(
                 "/v1/" + path,
                 url.build(),
                 Headers.of(REQUEST, "true", Header.OWN_STATE.name(), Header.OWN_STATE.value()),
-                "read on " + path,
+                new RequiredRight("read", path),
                 null);
     }
 
@@ -95,8 +96,8 @@ public record ReadRequest(
     }
 
     /// Sets the right that the token needs, if it isn't `read` on the path. For error messages.
-    public ReadRequest needs(String missing) {
-        return new ReadRequest(at, path, url, headers, missing, body);
+    public ReadRequest needs(RequiredRight required) {
+        return new ReadRequest(at, path, url, headers, required, body);
     }
 
     /// Sets the namespace. The root needs no header.

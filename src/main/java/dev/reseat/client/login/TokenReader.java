@@ -9,6 +9,7 @@ import dev.reseat.text.HiddenCharacters;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Token;
+import dev.reseat.vault.answer.RequiredRight;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.Plugin;
@@ -150,7 +151,7 @@ public record TokenReader(
         ReadRequest q =
                 ReadRequest.get(at, "sys/capabilities-self")
                         .body(body.toString())
-                        .needs("update on sys/capabilities-self")
+                        .needs(new RequiredRight("update", "sys/capabilities-self"))
                         .in(namespace);
         JsonNode data = client.ask(q).data();
         Map<String, Set<String>> byPath = new HashMap<>();

@@ -9,6 +9,7 @@ import dev.reseat.client.read.DatabaseCache.Engine;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.RequiredRight;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.DatabaseConnection;
@@ -137,7 +138,10 @@ public record DatabaseReader(
 
     public List<String> names(MountPath engine) throws RequestFailedException {
         String path = engine.value() + "config";
-        ReadRequest q = ReadRequest.get(at.get(), path).needs("list on " + path).in(namespace);
+        ReadRequest q =
+                ReadRequest.get(at.get(), path)
+                        .needs(new RequiredRight("list", path))
+                        .in(namespace);
         return ReadResponse.texts(client.keys(q).path("keys")).stream()
                 .filter(ServerJson::whole)
                 .toList();

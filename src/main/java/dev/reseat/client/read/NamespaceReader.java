@@ -7,6 +7,7 @@ import dev.reseat.client.http.ServerJson;
 import dev.reseat.text.HiddenCharacters;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.RequiredRight;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.snapshot.NamespaceTree;
 import dev.reseat.vault.snapshot.NamespaceTree.Child;
@@ -81,7 +82,9 @@ public record NamespaceReader(ReadClient client, NodeAddress at, int most) {
     }
 
     private List<Child> listed(Namespace parent) throws RequestFailedException {
-        String right = "list on " + (parent.root() ? "" : parent.path() + "/") + "sys/namespaces";
+        RequiredRight right =
+                new RequiredRight(
+                        "list", (parent.root() ? "" : parent.path() + "/") + "sys/namespaces");
         JsonNode data = client.keys(ReadRequest.get(at, "sys/namespaces").needs(right).in(parent));
         List<Child> children = new ArrayList<>();
         for (JsonNode key : data.path("keys")) {

@@ -5,10 +5,12 @@ import dev.reseat.client.http.ReadRequest;
 import dev.reseat.client.http.ReadResponse;
 import dev.reseat.client.http.RequestFailedException;
 import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.RequiredRight;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.EntrySource;
 import dev.reseat.vault.plugins.PluginProgram;
 import dev.reseat.vault.plugins.PluginType;
+import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /// Reads which program a node would start for a version of a plugin.
@@ -25,7 +27,7 @@ public final class ProgramReader {
         ReadRequest question =
                 ReadRequest.get(node, path)
                         .query("version", version)
-                        .needs("sudo and read on " + path)
+                        .needs(new RequiredRight(List.of("sudo", "read"), path))
                         .unforwarded();
         // A shortened or redacted value would start another program.
         JsonNode row = client.ask(question).exactData();

@@ -10,6 +10,7 @@ import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.RawJson;
+import dev.reseat.vault.answer.RequiredRight;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
@@ -87,7 +88,8 @@ public record RawJsonReader(
                         typed,
                         path,
                         q -> {
-                            ReadRequest one = q.needs("read and sudo on " + path);
+                            ReadRequest one =
+                                    q.needs(new RequiredRight(List.of("read", "sudo"), path));
                             return data(version.isEmpty() ? one : one.query("version", version));
                         }));
         if (!(results.getFirst().json() instanceof Part.Known<String>)) {

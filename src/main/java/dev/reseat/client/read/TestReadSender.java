@@ -9,6 +9,7 @@ import dev.reseat.client.http.RequestFailedException;
 import dev.reseat.vault.TestRead;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.RequiredRight;
 import dev.reseat.vault.answer.TestResult;
 import dev.reseat.vault.answer.VaultFailure;
 import java.util.List;
@@ -24,7 +25,7 @@ public record TestReadSender(ReadClient client, Namespace namespace) {
         try {
             ReadRequest request =
                     ReadRequest.get(node, read.path())
-                            .needs((read.lists() ? "list on " : "read on ") + read.path())
+                            .needs(new RequiredRight(read.lists() ? "list" : "read", read.path()))
                             .in(namespace)
                             .unforwarded();
             return result(

@@ -58,14 +58,12 @@ public sealed interface VaultFailure {
     }
 
     /// A policy doesn't allow it.
-    ///
-    /// @param right the missing right, such as `read on sys/mounts`
-    record Denied(FailedRequest tried, String right) implements VaultFailure {}
+    record Denied(FailedRequest tried, RequiredRight right) implements VaultFailure {}
 
     /// A control group holds the read until somebody approves it. Reseat keeps nothing that could complete it.
     ///
-    /// @param right the right that the control group guards, such as `read on sys/mounts`
-    record Held(FailedRequest tried, String right) implements VaultFailure {}
+    /// @param right the right that the control group guards
+    record Held(FailedRequest tried, RequiredRight right) implements VaultFailure {}
 
     /// The server is sealed or was never initialized. Both answer 503 `Vault is sealed`.
     record Sealed(FailedRequest tried, SealStatus seal) implements VaultFailure {}
@@ -156,9 +154,8 @@ public sealed interface VaultFailure {
             case Untrusted f -> "the certificate of " + f.tried().address() + " " + f.flaw();
             case TlsFailed f -> f.clause();
             case TokenRefused _ -> "the server doesn’t accept this token";
-            // A denial doesn't tell which of two capabilities is missing.
-            case Denied f -> "the token lacks " + f.right().replaceFirst("^(\\w+) and ", "$1 or ");
-            case Held f -> "a control group has held " + f.right() + " for approval";
+            case Denied f -> "the token lacks " + f.right().lacking();
+            case Held f -> "a control group has held " + f.right().needed() + " for approval";
             case Sealed f when f.seal() == SealStatus.NOT_INITIALISED ->
                     "the server at " + f.tried().address() + " is not initialized";
             case Sealed f when f.seal() == SealStatus.REMOVED ->
@@ -231,7 +228,7 @@ public sealed interface VaultFailure {
             case TokenRefused f when !f.cause().isEmpty() -> f.cause();
             case TokenRefused _ ->
                     "Sign in with a valid token; this one is missing, wrong, expired or used up.";
-            case Denied f -> "Ask for a policy with " + f.right() + ".";
+            case Denied f -> "Ask for a policy with " + f.right().needed() + ".";
             case Held _ ->
                     "Ask for a policy whose control group holds only changes (controlled_capabilities), then sign in again.";
             case Sealed f when f.seal() == SealStatus.NOT_INITIALISED ->

@@ -18,6 +18,7 @@ import dev.reseat.reload.Verdict;
 import dev.reseat.reload.Verdict.Word;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.answer.MountReading;
+import dev.reseat.vault.answer.RequiredRight;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.PluginType;
@@ -65,7 +66,8 @@ class DriftCheckTest {
     void mountThatMayNotBeReadIsReloadedAllTheSame() throws Exception {
         MountReading denied =
                 new MountReading.NotReadable(
-                        new VaultFailure.Denied(Example.tried(), "read on sys/mounts"));
+                        new VaultFailure.Denied(
+                                Example.tried(), new RequiredRight("read", "sys/mounts")));
         ScriptedCluster cluster = stage.cluster(LOCAL).reads((_, _, _) -> denied);
         stage.run(cluster, LOCAL);
         assertEquals(1, cluster.sends().size());

@@ -30,6 +30,7 @@ import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.answer.RequiredRight;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
@@ -332,7 +333,8 @@ class RunnerDamageTest {
         ReloadPlan plan = Plans.changing(BAO_2_7, ReloadScope.GLOBAL, Pace.CAREFUL, 1);
         MountReading denied =
                 new MountReading.NotReadable(
-                        new VaultFailure.Denied(Example.tried(), "read on sys/mounts/docs-0"));
+                        new VaultFailure.Denied(
+                                Example.tried(), new RequiredRight("read", "sys/mounts/docs-0")));
 
         ReloadRun run = stage.run(stage.cluster(plan).reads((_, _, _) -> denied), plan);
 

@@ -52,7 +52,8 @@ class EnterpriseChecksTest {
     @Test
     void unreadReplicationIsNotTakenForNone() {
         assertSays(
-                CheckedPlans.global(TUNED.withReplication(Example.denied("read"))),
+                CheckedPlans.global(
+                        TUNED.withReplication(Example.denied("read on sys/replication/status"))),
                 NOTE,
                 Code.REPLICATION_UNREAD);
         assertSilent(

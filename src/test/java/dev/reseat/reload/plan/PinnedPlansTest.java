@@ -33,6 +33,7 @@ import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.StepState;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.MountReading;
+import dev.reseat.vault.answer.RequiredRight;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Catalog.Pin;
@@ -338,7 +339,9 @@ class PinnedPlansTest {
                         .why()
                         .startsWith("Not sent, because the final check failed: pinned versions: "));
         assertEquals(List.of(), cluster.sends());
-        VaultFailure denied = new VaultFailure.Denied(Example.tried(), "read on sys/plugins/pins");
+        VaultFailure denied =
+                new VaultFailure.Denied(
+                        Example.tried(), new RequiredRight("read", "sys/plugins/pins"));
         ScriptedCluster without = cluster(plan).pinsUnreadable(denied);
         stage.run(without, plan);
         assertEquals(1, without.sends().size());

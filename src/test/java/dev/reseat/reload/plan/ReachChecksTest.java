@@ -127,7 +127,12 @@ class ReachChecksTest {
         ClusterSnapshot whole =
                 tuned(BAO_2_7)
                         .withNodes(known(nodes))
-                        .withRaft(known(new Raft(servers, Example.denied("read"))));
+                        .withRaft(
+                                known(
+                                        new Raft(
+                                                servers,
+                                                Example.denied(
+                                                        "read on sys/storage/raft/autopilot/state"))));
         ClusterSnapshot one = whole.withNodes(known(nodes.subList(0, 2)));
 
         assertEquals(List.of("bao-2"), global(one).lasting().getFirst().nodes());

@@ -25,6 +25,7 @@ import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.text.ClusterNotices;
 import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.RequiredRight;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginType;
@@ -183,7 +184,7 @@ class BoardConnectionsTest {
         VaultFailure denied =
                 new VaultFailure.Denied(
                         new FailedRequest("GET", SampleCluster.ADDRESS, "/v1/db-ledger/config/a"),
-                        "read on db-ledger/config/a");
+                        new RequiredRight("read", "db-ledger/config/a"));
         BoardState closed =
                 Boards.of(
                         with(

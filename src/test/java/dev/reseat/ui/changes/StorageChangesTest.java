@@ -16,6 +16,7 @@ import dev.reseat.reload.memory.Ledger;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.FailedRequest;
+import dev.reseat.vault.answer.RequiredRight;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Mount;
@@ -161,7 +162,7 @@ class StorageChangesTest {
                 new VaultFailure.Denied(
                         new FailedRequest(
                                 "GET", new NodeAddress("https://bao-0:8200"), "sys/mounts"),
-                        "list on db-ledger/config");
+                        new RequiredRight("list", "db-ledger/config"));
         Databases closed =
                 new Databases(List.of(), List.of(new Databases.Closed(LEDGER, denied)), false);
         assertEquals(List.of(), lines(closed));

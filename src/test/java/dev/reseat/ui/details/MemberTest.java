@@ -9,6 +9,7 @@ import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.RequiredRight;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import java.util.List;
@@ -55,7 +56,7 @@ class MemberTest extends DetailsSetup {
         VaultFailure why =
                 new VaultFailure.Denied(
                         new FailedRequest("GET", SampleCluster.ADDRESS, "/v1/sys/ha-status"),
-                        "read on sys/ha-status");
+                        new RequiredRight("read", "sys/ha-status"));
         ClusterSnapshot denied = SampleCluster.full().withNodes(new Part.Unreadable<>(why));
         MemberFacts bao4 = assertInstanceOf(MemberFacts.class, open(denied));
         assertEquals("unknown", bao4.badge().word());

@@ -10,6 +10,7 @@ import dev.reseat.vault.RawJsonTopic;
 import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.RawJson;
+import dev.reseat.vault.answer.RequiredRight;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.MountPath;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ class OnDemandTest extends DetailsSetup {
         VaultFailure why =
                 new VaultFailure.Denied(
                         new FailedRequest("GET", SampleCluster.ADDRESS, "/v1/sys/mounts/auth/corp"),
-                        "read on sys/mounts/auth/corp");
+                        new RequiredRight("read", "sys/mounts/auth/corp"));
         return new RawJson(asked, new Part.Unreadable<>(why), List.of());
     }
 

@@ -11,6 +11,7 @@ import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.RequiredRight;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.answer.ServerTime;
 import dev.reseat.vault.answer.VaultFailure;
@@ -153,7 +154,7 @@ class UptimeTest extends DetailsSetup {
                         "unknown: the server says “prometheus is not enabled”",
                         true),
                 arguments(
-                        new VaultFailure.Denied(request, "read on sys/metrics"),
+                        new VaultFailure.Denied(request, new RequiredRight("read", "sys/metrics")),
                         "unknown: the token lacks read on sys/metrics",
                         false));
     }

@@ -50,7 +50,7 @@ class ClusterNoticesTest {
         ClusterSnapshot four = SampleCluster.fourNodes();
         List<Node> active = four.active().stream().toList();
 
-        List<String> said = said(four.withNodes(Example.partial(active, "read")));
+        List<String> said = said(four.withNodes(Example.partial(active, "read on sys/ha-status")));
 
         assertEquals(1, said.size(), said::toString);
         assertTrue(said.getFirst().contains("the token lacks read"), said::toString);

@@ -9,6 +9,7 @@ import dev.reseat.ui.text.UnreadableNamespace.Kind;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.FailedRequest;
 import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.RequiredRight;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.snapshot.AllNamespaces;
 import dev.reseat.vault.snapshot.AllNamespaces.NamespaceMounts;
@@ -79,7 +80,7 @@ class UnreadableNamespaceTest {
         VaultFailure why =
                 new VaultFailure.Denied(
                         new FailedRequest("GET", SampleCluster.ADDRESS, "/v1/sys/auth"),
-                        "read on sys/auth");
+                        new RequiredRight("read", "sys/auth"));
         NamespaceMounts some =
                 new NamespaceMounts(
                         TEAM,

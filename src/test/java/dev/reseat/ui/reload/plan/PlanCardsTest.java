@@ -28,6 +28,7 @@ import dev.reseat.ui.reload.model.RehearsalModel;
 import dev.reseat.ui.text.Tone;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.answer.RequiredRight;
 import dev.reseat.vault.answer.SealStatus;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Mount;
@@ -48,7 +49,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PlanCardsTest {
     private static final VaultFailure DENIED =
-            new VaultFailure.Denied(Example.tried(), "read on sys/ha-status");
+            new VaultFailure.Denied(Example.tried(), new RequiredRight("read", "sys/ha-status"));
 
     private static ReloadPlan plan(String... mounts) {
         return Plans.of(SampleCluster.reachable(), choice(null, mounts));
