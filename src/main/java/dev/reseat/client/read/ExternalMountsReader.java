@@ -32,7 +32,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
@@ -113,19 +112,20 @@ public final class ExternalMountsReader {
         List<Node> asked = asked(nodes);
         Map<Namespace, List<Row>> rows = new TreeMap<>();
         Namespace here = connection.namespace();
-        Set<String> unlistedNamespaces = new TreeSet<>();
-        Set<Namespace> found;
+        NamespacesInReach reach;
         try (Wave wave = new Wave()) {
             var own = wave.start(() -> rows(List.of(here), asked, tables, wanted));
-            var reach =
-                    wave.start(() ->
-                            new NamespacesInReach(connection, gaps, forbidden, unlistedNamespaces)
-                                    .find(traits));
-            found = reach.get();
+            reach = wave.start(() -> NamespacesInReach.find(connection, traits)).get();
             rows.putAll(own.get());
         }
+        for (NamespacesInReach.Gap gap : reach.gaps()) {
+            gaps.add(gap.clause());
+            if (gap.forbidden()) {
+                forbidden.add(gap.clause());
+            }
+        }
 
-        List<Namespace> others = found.stream().filter(n -> !n.equals(here)).toList();
+        List<Namespace> others = reach.found().stream().filter(n -> !n.equals(here)).toList();
         rows.putAll(rows(others, asked, tables, wanted));
         List<Row> all =
                 rows.values().stream()
@@ -140,7 +140,7 @@ public final class ExternalMountsReader {
                 forbidden,
                 hosts(asked, nodes),
                 moves,
-                otherTables(others, asked, nodes, unlistedNamespaces));
+                otherTables(others, asked, nodes, reach.gaps()));
     }
 
     /// Takes the tables of the active node, because a standby can miss a change of a setting.
@@ -148,7 +148,7 @@ public final class ExternalMountsReader {
             List<Namespace> others,
             List<Node> asked,
             Part<List<Node>> nodes,
-            Set<String> unlistedNamespaces) {
+            List<NamespacesInReach.Gap> unlistedNamespaces) {
         Node node = asked.stream().filter(Node::active).findFirst().orElse(asked.getFirst());
         boolean mayBeStandby = !node.active() || new Balancing(traits, nodes).hides(node);
         Optional<String> outdated =
@@ -175,7 +175,14 @@ public final class ExternalMountsReader {
                         .ifPresent(why -> unread.add(new OtherTables.Unread(namespace, auth, why)));
             }
         }
-        return new OtherTables(mounts, unread, List.copyOf(unlistedNamespaces));
+        return new OtherTables(
+                mounts,
+                unread,
+                unlistedNamespaces.stream()
+                        .map(NamespacesInReach.Gap::name)
+                        .distinct()
+                        .sorted()
+                        .toList());
     }
 
     private Optional<String> whyUnread(Node node, Part<?> table) {

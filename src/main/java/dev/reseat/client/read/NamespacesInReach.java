@@ -8,36 +8,55 @@ import dev.reseat.vault.snapshot.NamespaceTree.Child;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Finds all namespaces that the token can see, including those above and next to its own.
+/// All namespaces that the token can see, including those above and next to its own.
 ///
-/// @param gaps receives a clause for each part that couldn't be listed
-/// @param forbidden receives those of them for which the token has no right
-/// @param unlisted receives the same parts as names, each with its reason in parentheses
-record NamespacesInReach(
-        HttpConnection connection, Set<String> gaps, Set<String> forbidden, Set<String> unlisted) {
+/// @param gaps the parts that couldn't be listed
+record NamespacesInReach(Set<Namespace> found, List<Gap> gaps) {
     /// Each costs two requests per node, and so lines in the audit log.
     static final int MOST = 200;
 
+    /// @param why empty if the place says it
+    /// @param forbidden true if the token has no right to list the place
+    record Gap(String place, Optional<String> why, boolean forbidden) {
+        static Gap below(Namespace parent, VaultFailure why) {
+            return new Gap(
+                    "child namespaces of " + parent.label(),
+                    Optional.of(why.brief()),
+                    why instanceof VaultFailure.Denied || why instanceof VaultFailure.TokenRefused);
+        }
+
+        String clause() {
+            return place + why.map(words -> ": " + words).orElse("");
+        }
+
+        /// Names the place, with its reason in parentheses.
+        String name() {
+            return place + why.map(" (%s)"::formatted).orElse("");
+        }
+    }
+
     /// Starts at the root, or at the highest parent that the token may list.
-    Set<Namespace> find(ServerTraits traits) {
+    static NamespacesInReach find(HttpConnection connection, ServerTraits traits) {
         Namespace here = connection.namespace();
-        Set<Namespace> found = new TreeSet<>(Set.of(here));
+        NamespacesInReach reach =
+                new NamespacesInReach(new TreeSet<>(Set.of(here)), new ArrayList<>());
         if (!traits.namespaces()) {
-            return found;
+            return reach;
         }
         NamespaceReader reader = new NamespaceReader(connection.client(), connection.at(), MOST);
         for (Namespace top : fromRoot(here)) {
             try {
-                take(reader.below(top), found);
-                return found;
+                reach.take(reader.below(top));
+                return reach;
             } catch (RequestFailedException u) {
-                unlisted(top, u.why());
+                reach.gaps.add(Gap.below(top, u.why()));
             }
         }
-        return found;
+        return reach;
     }
 
     private static List<Namespace> fromRoot(Namespace here) {
@@ -50,38 +69,22 @@ record NamespacesInReach(
         return way;
     }
 
-    private String missed(String place, String why) {
-        unlisted.add("%s (%s)".formatted(place, why));
-        String gap = place + ": " + why;
-        gaps.add(gap);
-        return gap;
-    }
-
-    private void unlisted(Namespace parent, VaultFailure why) {
-        String gap = missed("child namespaces of " + parent.label(), why.brief());
-        if (why instanceof VaultFailure.Denied || why instanceof VaultFailure.TokenRefused) {
-            forbidden.add(gap);
-        }
-    }
-
-    private void take(NamespaceTree tree, Set<Namespace> found) {
+    private void take(NamespaceTree tree) {
         found.add(tree.top());
         Set<Namespace> locked = new TreeSet<>();
         for (Child child : tree.below()) {
             if (child.locked()) {
                 locked.add(child.namespace());
-                missed(child.namespace().label(), "locked");
+                gaps.add(new Gap(child.namespace().label(), Optional.of("locked"), false));
             } else {
                 found.add(child.namespace());
             }
         }
         tree.closed().stream()
                 .filter(c -> !locked.contains(c.namespace()))
-                .forEach(c -> unlisted(c.namespace(), c.why()));
+                .forEach(c -> gaps.add(Gap.below(c.namespace(), c.why())));
         if (tree.cut()) {
-            String rest = "namespaces after the first " + MOST;
-            gaps.add(rest);
-            unlisted.add(rest);
+            gaps.add(new Gap("namespaces after the first " + MOST, Optional.empty(), false));
         }
     }
 }
