@@ -165,7 +165,7 @@ public final class Example {
         return new Part.Known<>(value, START);
     }
 
-    /// @param words such as `read on sys/mounts`
+    /// Parses words such as `read on sys/mounts`.
     public static RequiredRight right(String words) {
         String[] parts = words.split(" on ", 2);
         return new RequiredRight(parts[0], parts[1]);

@@ -118,7 +118,7 @@ class DownOnStandbysTest {
                 partly.withNodes(
                         Example.partial(
                                 partly.nodes().known().orElseThrow().subList(0, 1),
-                                "sys/ha-status"));
+                                "read on sys/ha-status"));
         assertTrue(
                 Plans.ofMounts(partly, ReloadScope.LOCAL, Pace.CAREFUL, partly.mounts())
                         .says(Check.Code.WRITES_MAY_CRASH));
