@@ -419,21 +419,14 @@ final class MarkdownReport {
                         e -> nodes.apply(new Failure(e.words(), Optional.empty())).add(e.sender()));
         Set<String> causes = new LinkedHashSet<>();
         ErrorSources sources = new ErrorSources(run, Damage.atEnd(run));
-        boolean old = !run.rules().namesNodesInCauses();
         failures.forEach((failure, at) ->
                 PluginErrorGuide.explain(
                                 failure.words(),
                                 plan.traits().product(),
-                                old ? List.of() : sources.of(failure.words(), at),
+                                sources.of(failure.words(), at),
                                 plan.nodes().getFirst().asked(),
                                 failure.file())
-                        .map(PluginErrorGuide.Advice::forReport)
-                        .map(advice ->
-                                old
-                                        ? advice
-                                                + OldSentences.afterCure(
-                                                        failure.words(), failure.file())
-                                        : advice)
+                        .map(PluginErrorGuide.Advice::sentences)
                         .ifPresent(causes::add));
         if (!causes.isEmpty()) {
             out.heading(2, "Causes and cures");

@@ -11,11 +11,8 @@ import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.RulesVersion;
 import dev.reseat.reload.verdict.NotReloadedSentences;
-import dev.reseat.vault.PluginErrorGuide;
-import dev.reseat.vault.plugins.ReleaseFolder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
@@ -49,18 +46,6 @@ final class OldSentences {
             case "passes questions on to the active node" -> Trouble.FORWARDED;
             default -> why.startsWith("the token lacks ") ? Trouble.DENIED : Trouble.OTHER;
         };
-    }
-
-    /// Returns the sentences with which older reports end their advice on a server's words. Usually empty.
-    static String afterCure(String words, Optional<String> file) {
-        boolean inFolder =
-                PluginErrorGuide.program(words)
-                        .or(() -> file)
-                        .flatMap(ReleaseFolder::in)
-                        .isPresent();
-        return PluginErrorGuide.wrongSum(words) && !inFolder
-                ? " For a new build, New version… or reseat register has the steps. The catalog needs the sum of the program, not of its archive."
-                : "";
     }
 
     /// Adds to a node of a plan why it is unseen.
@@ -135,28 +120,5 @@ final class OldSentences {
                 closed.at(),
                 new Verdict(v.word(), v.sentence(), v.beside(), v.carriedBy(), v.detail(), remarks),
                 closed.rules());
-    }
-
-    /// Returns true if the run has ended under a release that stored only words.
-    static boolean endedWithoutCodes(List<ReloadEvent> events) {
-        return events.stream()
-                .anyMatch(e ->
-                        e instanceof ReloadEvent.Closed c
-                                && !new RulesVersion(c.rules()).storesCodes());
-    }
-
-    /// Removes what was found in an event's words, so that the export of an old run stays as it was.
-    static ReloadEvent asStored(ReloadEvent event) {
-        if (event instanceof ReloadEvent.NotRead e) {
-            return new ReloadEvent.NotRead(e.number(), e.at(), e.place(), e.why());
-        }
-        return event instanceof ReloadEvent.Closed c ? with(c, List.of()) : event;
-    }
-
-    /// Removes what [#completeNode] has added.
-    static void asStored(JsonNode node) {
-        if (node instanceof ObjectNode object) {
-            object.remove(List.of("needsRestart", "sharing", "standsFor"));
-        }
     }
 }

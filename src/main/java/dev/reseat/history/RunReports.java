@@ -60,12 +60,7 @@ public final class RunReports {
 
     private static String json(Journal.Stored stored) {
         ReloadRun run = stored.run();
-        ObjectNode plan = StoredJson.tree(stored.plan());
         List<ReloadEvent> events = stored.events();
-        if (OldSentences.endedWithoutCodes(events)) {
-            plan.path("nodes").forEach(OldSentences::asStored);
-            events = events.stream().map(OldSentences::asStored).toList();
-        }
         // A run without an end gets the verdict that its events support now.
         Verdict verdict =
                 events.reversed().stream()
@@ -78,7 +73,7 @@ public final class RunReports {
                         .writeValueAsString(
                                 new Document(
                                         FORMAT,
-                                        plan,
+                                        StoredJson.tree(stored.plan()),
                                         events,
                                         run.placedCells().map(RunReports::line).toList(),
                                         run.verdict().isPresent(),

@@ -54,17 +54,10 @@ public final class PluginErrorGuide {
     /// @param cause one sentence
     /// @param cure one sentence; names a command where one helps
     /// @param checksOthers true if other nodes may have the cause too, and the cure doesn't cover them
-    /// @param reportedCure the cure in the words of a report
-    public record Advice(String cause, String cure, boolean checksOthers, String reportedCure) {
+    public record Advice(String cause, String cure, boolean checksOthers) {
         public String sentences() {
             String both = cause + " " + cure;
             return checksOthers ? OtherNodes.addTo(both) : both;
-        }
-
-        /// Leaves out the other nodes, [#RIGHTS_IN_PODS] and the offer to register.
-        /// A report that is saved again must equal the one in the ticket.
-        public String forReport() {
-            return cause + " " + reportedCure;
         }
     }
 
@@ -664,14 +657,13 @@ public final class PluginErrorGuide {
                                     .replace("{uid}", user)
                                     .replace("{path}", path)
                                     .replace("{cli}", product.program());
-                    String reported = cure.replace("{pods}", inPod ? " " + IN_PODS : "");
                     return new Advice(
                             named(k.cause(), nodes).replace("{build}", build),
                             inPod && k.changesRights()
                                     ? cure.replace("{pods}", "") + " " + RIGHTS_IN_PODS
-                                    : reported + orRegister(k, words, folder, request),
-                            k.checksOthers(inPod),
-                            reported);
+                                    : cure.replace("{pods}", inPod ? " " + IN_PODS : "")
+                                            + orRegister(k, words, folder, request),
+                            k.checksOthers(inPod));
                 });
     }
 

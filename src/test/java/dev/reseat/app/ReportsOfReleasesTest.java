@@ -2,22 +2,30 @@ package dev.reseat.app;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.cli.CommandUser;
+import dev.reseat.fakes.StoredFacts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
 
-/// A report that is saved again equals the one in the ticket. The folder `reports` has what the release itself saved, named after
+/// A report that is saved again has the facts of the one in the ticket, in today's words.
+/// The folder `reports` has what the release itself saved, named after
 /// the runs. Most releases have a series of a failure, a repair and `--continue`. `d8f52bcc` adds ways back to shared files, a database
 /// engine's reload, and a Vault with file storage. There it said *can't save* after reviving two mounts, and again after a restart.
 /// `4bb2a9c4` adds denied and excused test reads, and good runs whose plans still ask for a restart.
@@ -31,6 +39,21 @@ class ReportsOfReleasesTest {
     private static final Pattern IN_UTC = Pattern.compile("[0-9-]{10} [0-9:]{8} \\+00:00");
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss xxx");
+
+    /// Times, IDs, the starts of sums, versions, addresses, nodes, mounts, requests, statuses and the numbers of events and steps.
+    private static final Pattern FACT =
+            Pattern.compile(
+                    String.join(
+                            "|",
+                            "[0-9-]{10} [0-9:]{8} [+-][0-9:]{5}",
+                            "\\b[0-9a-f]{8}(-[0-9a-f-]{27})?",
+                            "\\bv\\d+\\.\\d+\\.\\d+",
+                            "http://[0-9.:]+",
+                            "node-\\d",
+                            "(POST|DELETE) \\S+",
+                            "\\b[a-z]+/(?=[ ,.:]|$)",
+                            "(status|event|Step) \\d+"),
+                    Pattern.MULTILINE);
 
     @TempDir private Path folder;
 
@@ -62,7 +85,7 @@ class ReportsOfReleasesTest {
         "73dd1e07, csv, 4",
         "73dd1e07, json, 4"
     })
-    void reportsOfOldRunsStayByteForByte(String commit, String extension, int count)
+    void reportsOfOldRunsKeepTheirFacts(String commit, String extension, int count)
             throws IOException {
         Path release = STORED.resolve(commit);
         Files.copy(release.resolve("journal.db"), folder.resolve("journal.db"));
@@ -82,16 +105,59 @@ class ReportsOfReleasesTest {
 
         new CommandUser(folder).run(List.of("history", run, "--report", again.toString())).ends(0);
 
-        assertEquals(onThisComputer(report), Files.readString(again), name);
+        String then = Files.readString(report);
+        String now = Files.readString(again);
+        if (name.endsWith(".json")) {
+            JsonMapper json = JsonMapper.shared();
+            StoredFacts.assertRunKept(json.readTree(then), json.readTree(now), Set.of());
+        } else if (name.endsWith(".csv")) {
+            assertEquals(withoutWhy(then), withoutWhy(now), name);
+        } else {
+            assertPageKept(inThisZone(then), now, name);
+        }
     }
 
-    /// The release ran on Linux in UTC. A page has this computer's time zone, and a document its line ends before the last.
-    private static String onThisComputer(Path report) throws IOException {
-        String text = Files.readString(report);
-        if (report.toString().endsWith(".json")) {
-            return text.stripTrailing().replace("\n", System.lineSeparator()) + "\n";
+    /// Leaves out the tenth column, which is a sentence.
+    private static List<List<String>> withoutWhy(String csv) {
+        return Stream.of(csv.split("\r\n", -1))
+                .filter(line -> !line.isEmpty())
+                .map(line -> {
+                    List<String> fields = new ArrayList<>(List.of(line.split("\",\"", -1)));
+                    fields.remove(9);
+                    return List.copyOf(fields);
+                })
+                .toList();
+    }
+
+    /// Each fact is still on the page. Those of a table's row are still in one row.
+    private static void assertPageKept(String then, String now, String name) {
+        Set<String> lost = facts(then);
+        assertFalse(lost.isEmpty(), name);
+        lost.removeAll(facts(now));
+        assertEquals(Set.of(), lost, name);
+
+        List<Set<String>> rows = rows(now);
+        for (Set<String> row : rows(then)) {
+            assertTrue(rows.stream().anyMatch(r -> r.containsAll(row)), () -> name + ": " + row);
         }
-        return IN_UTC.matcher(text)
+    }
+
+    private static List<Set<String>> rows(String page) {
+        return page.lines()
+                .filter(line -> line.startsWith("|"))
+                .map(ReportsOfReleasesTest::facts)
+                .toList();
+    }
+
+    private static Set<String> facts(String text) {
+        Set<String> facts = new TreeSet<>();
+        FACT.matcher(text).results().forEach(fact -> facts.add(fact.group()));
+        return facts;
+    }
+
+    /// The release ran in UTC, and a page has this computer's time zone.
+    private static String inThisZone(String page) {
+        return IN_UTC.matcher(page)
                 .replaceAll(time ->
                         OffsetDateTime.parse(time.group(), TIME)
                                 .atZoneSameInstant(ZoneId.systemDefault())

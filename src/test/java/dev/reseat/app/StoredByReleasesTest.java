@@ -19,6 +19,7 @@ import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.FakeServices;
 import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.fakes.SampleCluster;
+import dev.reseat.fakes.StoredFacts;
 import dev.reseat.history.RunReports;
 import dev.reseat.history.SqliteJournal;
 import dev.reseat.profile.ClusterIdentity;
@@ -431,7 +432,7 @@ class StoredByReleasesTest {
     })
     void runsReadAsTheyDid(String commit, int count, String killed) throws IOException {
         CommandUser user = new CommandUser(written(commit).state());
-        assertKept(
+        StoredFacts.assertKept(
                 JSON.readTree(folder.resolve("read/history.json")),
                 user.json("history").ends(0).json(),
                 Set.of(),
@@ -444,7 +445,7 @@ class StoredByReleasesTest {
             // The killed run ends now, by the rules of today.
             Set<String> changed =
                     id.startsWith(killed) ? Set.of("at", "time", "rules", "topic") : Set.of();
-            assertKept(then, user.json("history " + id).ends(0).json(), changed, id);
+            StoredFacts.assertRunKept(then, user.json("history " + id).ends(0).json(), changed);
         }
     }
 
@@ -508,23 +509,6 @@ class StoredByReleasesTest {
                             .findFirst()
                             .orElseThrow();
             return journal.read(row.run()).orElseThrow().run().plan();
-        }
-    }
-
-    /// Compares all values of a release's document. Objects may have gained fields.
-    private static void assertKept(JsonNode then, JsonNode now, Set<String> skipped, String where) {
-        if (then.isObject()) {
-            for (String name : then.propertyNames()) {
-                if (!skipped.contains(name)) {
-                    assertKept(then.path(name), now.path(name), skipped, where + "/" + name);
-                }
-            }
-        } else if (then.isArray() && now.isArray() && then.size() == now.size()) {
-            for (int i = 0; i < then.size(); i++) {
-                assertKept(then.path(i), now.path(i), skipped, where + "/" + i);
-            }
-        } else {
-            assertEquals(then, now, where);
         }
     }
 

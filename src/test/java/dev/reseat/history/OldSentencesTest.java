@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.StoredFacts;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Remark;
@@ -13,12 +14,13 @@ import dev.reseat.reload.journal.ReportFormat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
-/// Runs that were stored without codes mean what they did, and their reports stay the same.
+/// Runs that were stored without codes mean what they did.
 class OldSentencesTest {
     private static final String RESTART = "it takes on a changed version only when it restarts";
 
@@ -68,7 +70,7 @@ class OldSentencesTest {
         assertEquals(9, now.at("/cells/0/evidence").asInt());
         for (String part :
                 List.of("/cells", "/events", "/verdict", "/plan/checks", "/plan/nodes")) {
-            assertEquals(before.at(part), now.at(part));
+            StoredFacts.assertKept(before.at(part), now.at(part), Set.of(), part);
         }
     }
 
@@ -104,11 +106,11 @@ class OldSentencesTest {
     }
 
     @Test
-    void aReportHasNothingThatWasOnlyFoundInWords() {
+    void aReportHasTheCodesThatWereFoundInWords() {
         JsonNode report = report(unseen(RESTART), stoppedEarly());
 
-        for (String field : List.of("code", "remarks", "needsRestart")) {
-            assertEquals(List.of(), report.findValues(field), field);
-        }
+        assertTrue(report.at("/plan/nodes/1/needsRestart").asBoolean());
+        assertEquals("NO_MOUNT", report.at("/events/7/code").asString());
+        assertEquals("NOT_RELOADED", report.at("/verdict/remarks/0/topic").asString());
     }
 }

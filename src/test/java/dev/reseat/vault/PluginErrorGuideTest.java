@@ -135,7 +135,7 @@ class PluginErrorGuideTest {
     }
 
     @Test
-    void onlyAWrongSumOffersToRegisterTheBuildAndReportsKeepTheirWords() {
+    void onlyAWrongSumOffersToRegisterTheBuild() {
         PluginErrorGuide.Advice wrong =
                 PluginErrorGuide.explain("checksums did not match", Product.OPENBAO, List.of())
                         .orElseThrow();
@@ -145,7 +145,6 @@ class PluginErrorGuideTest {
                         .orElseThrow();
 
         assertTrue(wrong.cure().contains("on purpose, register it"), wrong::cure);
-        assertFalse(wrong.forReport().contains("on purpose"), wrong::forReport);
         assertFalse(old.cure().contains("on purpose"), old::cure);
     }
 

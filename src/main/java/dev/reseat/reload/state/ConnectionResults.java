@@ -36,10 +36,9 @@ public record ConnectionResults(
         List<AtNode> all,
         List<AtNode> atEachNode,
         List<String> untold,
-        Set<MountPath> unreadEngines,
-        RulesVersion rules) {
+        Set<MountPath> unreadEngines) {
     public static final ConnectionResults NONE =
-            new ConnectionResults(List.of(), List.of(), List.of(), Set.of(), RulesVersion.CURRENT);
+            new ConnectionResults(List.of(), List.of(), List.of(), Set.of());
 
     /// Limits the reasons that a verdict gives for untried connections. A missing right is one for each engine.
     private static final int REASONS = 3;
@@ -109,8 +108,7 @@ public record ConnectionResults(
                 worst.values().stream().sorted(worstFirst).toList(),
                 List.copyOf(atEachNode),
                 List.copyOf(untold),
-                Set.copyOf(unread),
-                run.rules());
+                Set.copyOf(unread));
     }
 
     /// Finds the connections that a run may have given a version without hearing whether they connect.
@@ -339,7 +337,7 @@ public record ConnectionResults(
                                     + names(down.stream().map(AtNode::result).toList())
                                     + "."));
         }
-        if (!down.isEmpty() && rules.doubtsCauseOfDownConnection()) {
+        if (!down.isEmpty()) {
             remarks.add(
                     Remark.other(
                             "%s couldn’t open after the reload, and may have been down before."

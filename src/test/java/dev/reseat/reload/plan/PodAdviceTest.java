@@ -114,7 +114,6 @@ class PodAdviceTest {
 
         assertEquals(changesRights, advice.sentences().contains(there), advice::sentences);
         assertFalse(changesRights && advice.sentences().contains("copied file"), advice::sentences);
-        assertFalse(advice.forReport().contains(there), "a report keeps its words");
         assertFalse(
                 PluginErrorGuide.explain(error, Product.OPENBAO, List.of())
                         .orElseThrow()

@@ -121,6 +121,6 @@ class NewerServersTest {
         for (Object text : List.of(plan.checks(), run.cells().at(0, 0).state(), Verdicts.of(run))) {
             assertEquals(said, text.toString().contains("at the first mount"), text::toString);
         }
-        assertTrue(stored(calls).toString().contains("at the first mount"));
+        assertEquals(said, stored(calls).toString().contains("at the first mount"));
     }
 }
