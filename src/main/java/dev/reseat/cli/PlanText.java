@@ -78,7 +78,7 @@ final class PlanText {
         if (plan.checks().stream().anyMatch(c -> CopyScript.copies(c.command()))) {
             out.say(Tone.STRONG, "Plan: " + RunName.of(plan));
             plan.checks().stream()
-                    .filter(Check::risk)
+                    .filter(Check::warns)
                     .map(PlanText::line)
                     .forEach(line -> out.say(line.tone(), line.text()));
         }
@@ -121,12 +121,12 @@ final class PlanText {
         lines(checks).forEach(line -> out.say(line.tone(), line.text()));
     }
 
-    /// Formats checks, the gravest first. Only the risks are called warnings, as only they are yellow in the window.
+    /// Formats checks, the gravest first.
     /// Commands that copy files come last, because their length would hide a check below them.
     static List<Output.StyledText> lines(List<Check> checks) {
         List<Output.StyledText> lines = new ArrayList<>();
         List<String> copying = new ArrayList<>();
-        Comparator<Check> gravest = Comparator.comparing(PlanText::level).reversed();
+        Comparator<Check> gravest = Comparator.comparing(Check::level).reversed();
         for (Check check : checks.stream().sorted(gravest).toList()) {
             lines.add(line(check));
             if (CopyScript.copies(check.command())) {
@@ -144,14 +144,14 @@ final class PlanText {
 
     private static Output.StyledText line(Check check) {
         Tone tone =
-                switch (level(check)) {
+                switch (check.level()) {
                     case PASS, NOTE -> Tone.PLAIN;
                     case WARNING -> check.alarming() ? Tone.BAD : Tone.WARNING;
                     case STOP -> Tone.BAD;
                 };
         String text =
                 "  %-7s  %s [%s]"
-                        .formatted(EnumOptions.of(level(check)), check.text(), check.code());
+                        .formatted(EnumOptions.of(check.level()), check.text(), check.code());
         return new Output.StyledText(tone, text);
     }
 
@@ -159,13 +159,6 @@ final class PlanText {
         return command.lines()
                 .map(line -> new Output.StyledText(Tone.PLAIN, "             " + line))
                 .toList();
-    }
-
-    private static Check.Level level(Check check) {
-        return switch (check.level()) {
-            case NOTE, WARNING -> check.risk() ? Check.Level.WARNING : Check.Level.NOTE;
-            case PASS, STOP -> check.level();
-        };
     }
 
     private static String change(PlannedMount mount) {

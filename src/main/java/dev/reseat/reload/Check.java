@@ -30,11 +30,12 @@ public record Check(
     public static final List<Code> MAY_NEED_OVERRIDE =
             List.of(Code.CLUSTER_MAY_STOP, Code.STANDBY_MAY_RESTART, Code.SUCCESSOR_CANNOT_START);
 
+    /// Decides the color of a check, in the window and in a terminal.
     public enum Level {
         PASS,
-        /// True for every such reload on this server. The plan lists it, but the user doesn't have to confirm it.
+        /// A fact that asks nothing of the user, such as one that holds for every such plan on this server. Gray.
         NOTE,
-        /// A risk that the user decides about.
+        /// Something that the user has to do or decide. Yellow, so a healthy site must not see it by habit.
         WARNING,
         /// Certain to fail, so the plan can't be sent.
         STOP
@@ -287,22 +288,9 @@ public record Check(
         return code == Code.AWAITS_RESTART && level == Level.NOTE;
     }
 
-    /// Returns true if this plan makes harm likelier or worse. The level alone doesn't tell: some warnings hold for every plan on a
-    /// connection, and scripts rely on the levels.
-    public boolean risk() {
-        return switch (code) {
-            case RIGHTS_UNREAD,
-                    TOKEN_UNREAD,
-                    HISTORY_UNREAD,
-                    NODES_UNREAD,
-                    NODES_PARTLY_READ,
-                    ASKED_ELSEWHERE,
-                    MIXED_SERVER_VERSIONS,
-                    RELOAD_SPREADS ->
-                    false;
-            case NEEDS_FILE, WAY_BACK_NEEDS_RIGHT -> true;
-            default -> level == Level.WARNING;
-        };
+    /// Returns true if the user has to do or decide something.
+    public boolean warns() {
+        return level == Level.WARNING;
     }
 
     /// Returns true if a version is known to fail, or has failed lately.

@@ -77,7 +77,7 @@ class FirstHourRealTest {
         assertEquals("", user.reads("#reload-risks"));
         ReloadRun run = user.confirm("Reload 4 mounts on 3 nodes", "5-reload");
         assertEquals(Scope.NODE_BY_NODE, Scope.of(run.plan().choice()));
-        assertEquals(List.of(), run.plan().checks().stream().filter(Check::risk).toList());
+        assertEquals(List.of(), run.plan().checks().stream().filter(Check::warns).toList());
         assertTrue(run.verdict().orElseThrow().confirmed(), run.verdict()::toString);
         user.press("#reload-done");
     }
@@ -102,7 +102,7 @@ class FirstHourRealTest {
         assertEquals(
                 List.of(),
                 repair.plan().checks().stream()
-                        .filter(c -> c.risk() && c.code() != Check.Code.FAILED_BEFORE)
+                        .filter(c -> c.warns() && c.code() != Check.Code.FAILED_BEFORE)
                         .toList());
         user.pressBlue("Continue with 3 mounts");
         ReloadRun rest = user.confirm("Move 3 mounts to v1.1.0 on 3 nodes", "8-rest");

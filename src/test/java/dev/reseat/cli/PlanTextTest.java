@@ -32,9 +32,9 @@ class PlanTextTest {
         List<Check> checks =
                 List.of(
                         new Check(Level.STOP, Code.NO_MOUNTS, "None."),
-                        new Check(Level.WARNING, Code.MIXED_SERVER_VERSIONS, "Mixed."),
+                        new Check(Level.NOTE, Code.MIXED_SERVER_VERSIONS, "Mixed."),
                         new Check(Level.WARNING, Code.NO_WAY_BACK, "No way back."),
-                        new Check(Level.NOTE, Code.NEEDS_FILE, "Needs it."),
+                        new Check(Level.WARNING, Code.NEEDS_FILE, "Needs it."),
                         new Check(Level.PASS, Code.MAY_RELOAD, "May."));
 
         assertEquals(

@@ -281,7 +281,7 @@ class FirstTrialTest {
             assertEquals(List.of(), tried(cluster, Plans.NEW));
             assertTrue(
                     runs.started().getLast().checks().stream()
-                            .anyMatch(c -> c.code() == Check.Code.TRIAL_OPEN && !c.risk()));
+                            .anyMatch(c -> c.code() == Check.Code.TRIAL_OPEN && !c.warns()));
         }
     }
 

@@ -89,7 +89,7 @@ record Preparations(Situation s, StepPlanner planner) {
             case FINISH_REPAIR -> beforeLastReload(plan);
             case DUE -> byState(step);
             case GO_BACK ->
-                    checkFiles(plan, c -> c.code() == Check.Code.WAY_BACK_UNCHECKED && c.risk());
+                    checkFiles(plan, c -> c.code() == Check.Code.WAY_BACK_UNCHECKED && c.warns());
             case STEP_DOWN -> checkFiles(plan, c -> c.code() == Check.Code.SUCCESSOR_NEEDS_FILES);
             case HEAL, RETRY ->
                     new CuredFiles(s)

@@ -62,11 +62,10 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
         return assessment.snapshot().traits();
     }
 
-    /// Warns of what the server's configuration may declare, now or later.
+    /// Says what the server's configuration may declare, now or later.
     private void declarations(ReloadTarget.CatalogEntry entry) {
         if (!entry.removes() && traits().conflictsWithDeclaration()) {
-            found.warn(
-                    RiskKind.NODE_RESTARTS,
+            found.note(
                     Code.NEVER_DECLARE,
                     ("Don’t declare %s in the server’s configuration later. With a version that is both registered"
                                     + " and declared, no node becomes active after a restart or step-down.")

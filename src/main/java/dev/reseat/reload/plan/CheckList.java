@@ -21,7 +21,7 @@ final class CheckList {
         add(new Check(Check.Level.PASS, code, text));
     }
 
-    /// Adds a fact that is true for every such reload on this server.
+    /// Adds a fact that asks nothing of the user.
     void note(Code code, String text) {
         note(code, List.of(), text);
     }
@@ -54,13 +54,7 @@ final class CheckList {
     void add(Check check) {
         switch (check.level()) {
             case PASS -> passed.add(check);
-            case NOTE -> {
-                switch (check.code()) {
-                    case WAY_BACK_NEEDS_RIGHT -> warn(RiskKind.NO_WAY_BACK, check);
-                    case NEEDS_FILE -> warn(RiskKind.NODE_RESTARTS, check);
-                    default -> notes.add(check);
-                }
-            }
+            case NOTE -> notes.add(check);
             case WARNING -> warn(check.fails() ? RiskKind.FAILS : RiskKind.UNSEEN, check);
             case STOP -> stops.add(check);
         }

@@ -183,7 +183,7 @@ final class FailureChecks {
         byBuild.values().forEach(all -> found.warn(RiskKind.FAILED_BEFORE, check(all, time)));
         Optional.of(now.failures().unread())
                 .filter(why -> !why.isEmpty())
-                .ifPresent(why -> found.warn(RiskKind.UNSEEN, Code.HISTORY_UNREAD, why));
+                .ifPresent(why -> found.note(Code.HISTORY_UNREAD, why));
     }
 
     /// Stops a plan that would carry a build's failure from one standby to more mounts or nodes.

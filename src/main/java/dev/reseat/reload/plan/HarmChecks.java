@@ -269,8 +269,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
             }
         }
         if (!builtins.isEmpty()) {
-            found.warn(
-                    RiskKind.SIDE_EFFECT,
+            found.note(
                     Code.BUILTINS_RESTART,
                     "These builtin plugins restart and rebuild their state: %s."
                             .formatted(Plurals.some(builtins)));
@@ -295,8 +294,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
                     "Your token sees only some mounts. By plugin name, the server reloads the others too.");
         }
         if (plan.mounts().size() > 1) {
-            found.warn(
-                    RiskKind.PARTIAL,
+            found.note(
                     Code.STOPS_AT_FIRST_FAILURE,
                     plan.traits().knownToStopByName()
                             ? "By plugin name, this server stops at the first mount that fails and skips the rest."
@@ -398,7 +396,8 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
             }
         }
         if (!needed.isEmpty()) {
-            found.note(
+            found.warn(
+                    RiskKind.NO_WAY_BACK,
                     Code.WAY_BACK_NEEDS_RIGHT,
                     "To go back to the present version, your token needs %s."
                             .formatted(Plurals.some(needed)));

@@ -103,8 +103,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
             return;
         }
         if (snapshot.nodes() instanceof Part.Unreadable<?>) {
-            found.warn(
-                    RiskKind.HITS_OTHERS,
+            found.note(
                     Code.NODES_UNREAD,
                     "The list of nodes can’t be read, so the request may not go to the active node.");
         } else if (snapshot.nodes() instanceof Part.Partial<?> partial
@@ -240,8 +239,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
                     "On this version, setting a plugin version already starts it on the standbys, which may"
                             + " restart all their plugins.");
         } else if (plan.traits().hazards().localSpreads()) {
-            found.warn(
-                    RiskKind.HITS_OTHERS,
+            found.note(
                     Code.RELOAD_SPREADS,
                     "Only one node gets the request, but on this version the standbys reload too, or restart"
                             + " all their plugins.");
@@ -282,8 +280,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
     private void address() {
         Optional<Node> active = snapshot.active();
         if (active.filter(Balancing.of(snapshot)::hides).isPresent()) {
-            found.warn(
-                    RiskKind.HITS_OTHERS,
+            found.note(
                     Code.ASKED_ELSEWHERE,
                     active.get().name()
                             + " isn’t asked at its own address, so the request goes to "
@@ -296,8 +293,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
         List<String> versions =
                 nodes().stream().map(Node::version).filter(v -> !v.isEmpty()).distinct().toList();
         if (versions.size() > 1) {
-            found.warn(
-                    RiskKind.SIDE_EFFECT,
+            found.note(
                     Code.MIXED_SERVER_VERSIONS,
                     "Nodes run different versions: " + String.join(", ", versions) + ".");
         }

@@ -128,10 +128,7 @@ final class PlanChecks {
     private void rights() {
         Optional<Capabilities> rights = snapshot.rights().known();
         if (rights.isEmpty()) {
-            found.warn(
-                    RiskKind.NO_EFFECT,
-                    Code.RIGHTS_UNREAD,
-                    "Couldn’t check whether your token may reload plugins.");
+            found.note(Code.RIGHTS_UNREAD, "Couldn’t check whether your token may reload plugins.");
         } else if (rights.get().onlyGlobal() && plan.choice().scope() != ReloadScope.GLOBAL) {
             String text =
                     "The server would refuse this, because %s. Use the global scope, or another token."
@@ -169,8 +166,7 @@ final class PlanChecks {
     private void token() {
         Optional<TokenFacts> facts = snapshot.token().known();
         if (facts.isEmpty()) {
-            found.warn(
-                    RiskKind.UNSEEN,
+            found.note(
                     Code.TOKEN_UNREAD,
                     "Couldn’t read when your token expires or how many uses it has left.");
             return;

@@ -51,7 +51,8 @@ record ReplicationChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fo
                         .distinct()
                         .toList();
         if (changes && !later.isEmpty()) {
-            found.note(
+            found.warn(
+                    RiskKind.NODE_RESTARTS,
                     Code.NEEDS_FILE,
                     "These replicated clusters aren’t reloaded, but need %s before they next start it: %s."
                             .formatted(needed, String.join(", ", later)));

@@ -131,9 +131,10 @@ final class StandbyFiles {
                                     p.fullName(),
                                     described(p),
                                     stake);
-            found.add(
+            found.warn(
+                    RiskKind.NODE_RESTARTS,
                     new Check(
-                            Check.Level.NOTE,
+                            Check.Level.WARNING,
                             Code.NEEDS_FILE,
                             standbys,
                             text + inPods(plan, p),

@@ -38,8 +38,7 @@ record UnseenNodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
                     "The reload may reach more nodes, which Reseat can’t check: %s."
                             .formatted(plan.origin().unlisted()));
         } else if (snapshot.nodes() instanceof Part.Partial<List<Node>> p) {
-            found.warn(
-                    RiskKind.UNSEEN,
+            found.note(
                     Code.NODES_PARTLY_READ,
                     "There may be more nodes that this plan doesn’t cover: %s."
                             .formatted(p.why().brief()));

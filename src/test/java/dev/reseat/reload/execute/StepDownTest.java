@@ -343,7 +343,7 @@ class StepDownTest {
 
         CheckedPlans.assertSays(
                 stepDown(snapshot().withNodes(Example.known(mixed))),
-                WARNING,
+                NOTE,
                 Code.MIXED_SERVER_VERSIONS,
                 "2.6.2, 2.7.2");
     }

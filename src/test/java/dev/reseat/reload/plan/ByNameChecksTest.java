@@ -5,6 +5,7 @@ import static dev.reseat.fakes.Example.VAULT_1_20;
 import static dev.reseat.fakes.Example.build;
 import static dev.reseat.fakes.Example.mount;
 import static dev.reseat.fakes.Plans.ROWS;
+import static dev.reseat.reload.Check.Level.NOTE;
 import static dev.reseat.reload.Check.Level.STOP;
 import static dev.reseat.reload.Check.Level.WARNING;
 import static dev.reseat.reload.plan.CheckedPlans.TUNED;
@@ -63,12 +64,9 @@ class ByNameChecksTest {
     void byNameSaysWhatThisServerDoesWithTheRest() {
         List<Mount> two = List.of(TUNED, mount("docs2/", "docs", "v2.0.0", Plans.OLD));
 
+        assertSays(byName(Example.snapshot(BAO_2_7, two, ROWS)), NOTE, Code.STOPS_AT_FIRST_FAILURE);
         assertSays(
-                byName(Example.snapshot(BAO_2_7, two, ROWS)), WARNING, Code.STOPS_AT_FIRST_FAILURE);
-        assertSays(
-                byName(Example.snapshot(VAULT_1_20, two, ROWS)),
-                WARNING,
-                Code.STOPS_AT_FIRST_FAILURE);
+                byName(Example.snapshot(VAULT_1_20, two, ROWS)), NOTE, Code.STOPS_AT_FIRST_FAILURE);
     }
 
     @Test

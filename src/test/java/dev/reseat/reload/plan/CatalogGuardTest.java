@@ -104,15 +104,16 @@ class CatalogGuardTest {
     }
 
     @Test
-    void everyRegistrationOnOpenBaoWarnsOfALaterDeclaration() {
+    void everyRegistrationOnOpenBaoHasANoteOnALaterDeclaration() {
         ReloadPlan known = plan(BAO_2_7, REGISTER, catalog(FIRST, API));
-        assertWarns(known, LATER);
+        assertTrue(known.sendable());
+        assertTrue(says(known, Check.Level.NOTE, LATER));
         assertFalse(says(known, Check.Level.WARNING, UNREAD));
-        assertWarns(plan(BAO_2_4, REGISTER, unread(SECOND)), LATER);
+        assertTrue(says(plan(BAO_2_4, REGISTER, unread(SECOND)), Check.Level.NOTE, LATER));
         assertFalse(
                 says(
                         plan(Example.VAULT_1_20, REGISTER, unread(SECOND)),
-                        Check.Level.WARNING,
+                        Check.Level.NOTE,
                         "declare"));
     }
 

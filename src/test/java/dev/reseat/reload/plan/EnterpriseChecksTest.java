@@ -32,7 +32,7 @@ class EnterpriseChecksTest {
                                         Example.node("v-0", NodeRole.ACTIVE),
                                         Example.node("v-1", NodeRole.PERFORMANCE_STANDBY),
                                         Example.node("v-2", NodeRole.STANDBY))));
-        assertSays(CheckedPlans.global(mixed), NOTE, Code.NEEDS_FILE, "v-2");
+        assertSays(CheckedPlans.global(mixed), WARNING, Code.NEEDS_FILE, "v-2");
         assertSilent(CheckedPlans.global(mixed), Code.NEEDS_FILE, "v-1");
         assertEquals(
                 List.of("v-0", "v-1"),
@@ -44,9 +44,9 @@ class EnterpriseChecksTest {
     @Test
     void aGlobalReloadNamesTheClustersThatItReaches() {
         assertSays(CheckedPlans.global(PRIMARY), WARNING, Code.REACHES_REPLICAS, "us-1", "ap-1");
-        assertSays(CheckedPlans.global(PRIMARY), NOTE, Code.NEEDS_FILE, "dr-1");
+        assertSays(CheckedPlans.global(PRIMARY), WARNING, Code.NEEDS_FILE, "dr-1");
         assertSilent(CheckedPlans.local(PRIMARY), Code.REACHES_REPLICAS);
-        assertSays(CheckedPlans.local(PRIMARY), NOTE, Code.NEEDS_FILE, "us-1", "dr-1");
+        assertSays(CheckedPlans.local(PRIMARY), WARNING, Code.NEEDS_FILE, "us-1", "dr-1");
     }
 
     @Test

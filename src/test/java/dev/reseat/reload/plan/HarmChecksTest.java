@@ -60,10 +60,7 @@ class HarmChecksTest {
         List<Plugin> rows = List.of(row("kv/", "kv", builtin()), row("pki/", "pki", builtin()));
 
         assertSays(
-                local(Example.snapshot(BAO_2_7, mounts, rows)),
-                WARNING,
-                Code.BUILTINS_RESTART,
-                "pki");
+                local(Example.snapshot(BAO_2_7, mounts, rows)), NOTE, Code.BUILTINS_RESTART, "pki");
         assertSilent(
                 local(Example.snapshot(BAO_2_7, mounts.subList(0, 1), rows)),
                 Code.BUILTINS_RESTART);
@@ -191,7 +188,7 @@ class HarmChecksTest {
                 new Capabilities(Map.of(Capabilities.tune(TUNED.path()), Set.of("read")));
         ReloadPlan plan = local(tuned(BAO_2_7).withRights(known(none)));
 
-        assertSays(plan, NOTE, Code.WAY_BACK_NEEDS_RIGHT, "update on sys/mounts/docs/tune");
+        assertSays(plan, WARNING, Code.WAY_BACK_NEEDS_RIGHT, "update on sys/mounts/docs/tune");
         assertSilent(plan, Code.WAY_BACK);
     }
 
@@ -200,7 +197,7 @@ class HarmChecksTest {
         ReloadPlan plan =
                 local(tuned(BAO_2_7).withRights(Example.denied("update on sys/capabilities-self")));
 
-        assertSays(plan, NOTE, Code.WAY_BACK_NEEDS_RIGHT, "update on sys/mounts/docs/tune");
+        assertSays(plan, WARNING, Code.WAY_BACK_NEEDS_RIGHT, "update on sys/mounts/docs/tune");
         assertSilent(plan, Code.WAY_BACK);
     }
 }

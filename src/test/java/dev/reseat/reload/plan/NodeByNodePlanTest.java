@@ -140,6 +140,6 @@ class NodeByNodePlanTest {
                 Plans.snapshot(BAO_2_7, List.of(Example.mount("docs/", "docs", Plans.NEW)))
                         .withExternal(Example.known(rows));
         return Plans.atNodes(cluster, Example.threeNodes().subList(2, 3)).checks().stream()
-                .anyMatch(check -> check.code() == Check.Code.OTHER_NODES_KEEP && check.risk());
+                .anyMatch(check -> check.code() == Check.Code.OTHER_NODES_KEEP && check.warns());
     }
 }

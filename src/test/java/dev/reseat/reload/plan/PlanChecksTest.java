@@ -86,7 +86,7 @@ class PlanChecksTest {
                 "update");
         assertSays(
                 local(snapshot.withRights(Example.denied("update on sys/capabilities-self"))),
-                WARNING,
+                NOTE,
                 Code.RIGHTS_UNREAD);
         assertSays(
                 local(

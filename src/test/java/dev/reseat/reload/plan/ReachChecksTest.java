@@ -56,10 +56,11 @@ class ReachChecksTest {
     void whatALocalScopeLeavesIsSaid() {
         assertSays(local(tuned(BAO_2_7)), WARNING, Code.STARTS_LATER);
         assertSays(local(tuned(BAO_2_6)), NOTE, Code.STARTS_LATER);
-        assertSays(local(tuned(BAO_2_7_1)), WARNING, Code.RELOAD_SPREADS);
+        assertSays(local(tuned(BAO_2_7_1)), NOTE, Code.RELOAD_SPREADS);
         assertSilent(local(tuned(BAO_2_7_1)), Code.STARTS_LATER);
-        assertSays(local(tuned(VAULT_1_15)), NOTE, Code.NEEDS_FILE, "bao-1, bao-2", "docs v2.0.0");
-        assertSays(local(tuned(BAO_2_4)), NOTE, Code.NEEDS_FILE, "bao-1, bao-2", "docs v2.0.0");
+        assertSays(
+                local(tuned(VAULT_1_15)), WARNING, Code.NEEDS_FILE, "bao-1, bao-2", "docs v2.0.0");
+        assertSays(local(tuned(BAO_2_4)), WARNING, Code.NEEDS_FILE, "bao-1, bao-2", "docs v2.0.0");
         assertSilent(local(tuned(VAULT_1_15)), Code.STARTS_LATER);
     }
 
@@ -96,7 +97,7 @@ class ReachChecksTest {
         assertFalse(local(leaderless).sendable());
         assertSays(local(leaderless), STOP, Code.NO_ACTIVE_NODE);
         assertTrue(local(denied).sendable());
-        assertSays(local(denied), WARNING, Code.NODES_UNREAD);
+        assertSays(local(denied), NOTE, Code.NODES_UNREAD);
     }
 
     @Test
@@ -106,7 +107,7 @@ class ReachChecksTest {
 
         assertSays(
                 local(tuned(BAO_2_7).withNodes(one)),
-                WARNING,
+                NOTE,
                 Code.NODES_PARTLY_READ,
                 "read on sys/ha-status");
     }
@@ -222,7 +223,7 @@ class ReachChecksTest {
                 List.of("bao-0", "bao-1", "bao-2"),
                 global(snapshot).unseenNodeChecks().getFirst().nodes());
         assertSays(plan, NOTE, Code.UNSEEN_OUTSIDE_PLAN, "bao-1");
-        assertSays(plan, WARNING, Code.MIXED_SERVER_VERSIONS, "2.7.2, 2.6.1");
+        assertSays(plan, NOTE, Code.MIXED_SERVER_VERSIONS, "2.7.2, 2.6.1");
         assertSays(plan, WARNING, Code.UNSEEN_NODES);
         assertEquals("one of 2 nodes", plan.nodes().getFirst().receiver());
         assertSilent(local(tuned(BAO_2_7)), Code.MIXED_SERVER_VERSIONS);

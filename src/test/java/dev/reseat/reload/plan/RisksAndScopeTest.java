@@ -6,7 +6,6 @@ import static dev.reseat.reload.plan.CheckedPlans.global;
 import static dev.reseat.reload.plan.CheckedPlans.local;
 import static dev.reseat.reload.plan.CheckedPlans.tuned;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
@@ -26,15 +25,14 @@ class RisksAndScopeTest {
     }
 
     @Test
-    void whatHoldsForEveryPlanIsNoRiskButKeepsItsLevelForScripts() {
+    void whatHoldsForEveryPlanIsANote() {
         Check spreads = check(local(tuned(BAO_2_7_1)), Code.RELOAD_SPREADS);
-        assertFalse(spreads.risk());
-        assertEquals(Check.Level.WARNING, spreads.level());
+        assertEquals(Check.Level.NOTE, spreads.level());
     }
 
     @Test
     void aNewProgramThatStandbysMayLackIsARisk() {
-        assertTrue(check(local(tuned(Example.VAULT_1_20)), Code.NEEDS_FILE).risk());
+        assertTrue(check(local(tuned(Example.VAULT_1_20)), Code.NEEDS_FILE).warns());
     }
 
     @Test

@@ -70,7 +70,7 @@ class StandbyFilesTest {
 
         CheckedPlans.assertSays(
                 CheckedPlans.local(one),
-                Check.Level.NOTE,
+                Check.Level.WARNING,
                 Code.NEEDS_FILE,
                 "Every other node needs docs v2.0.0 too");
         assertTrue(

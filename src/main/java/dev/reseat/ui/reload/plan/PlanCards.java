@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -28,16 +29,28 @@ public final class PlanCards {
     /// Limits the lines of a card. The rest is only counted.
     private static final int LINES = 12;
 
+    /// The notes that a confirmation repeats, because they limit what the plan promises.
+    private static final Set<Check.Code> CONFIRMED_NOTES =
+            Set.of(
+                    Check.Code.RIGHTS_UNREAD,
+                    Check.Code.TOKEN_UNREAD,
+                    Check.Code.HISTORY_UNREAD,
+                    Check.Code.NODES_UNREAD,
+                    Check.Code.NODES_PARTLY_READ,
+                    Check.Code.ASKED_ELSEWHERE,
+                    Check.Code.MIXED_SERVER_VERSIONS,
+                    Check.Code.RELOAD_SPREADS,
+                    Check.Code.BUILTINS_RESTART,
+                    Check.Code.STOPS_AT_FIRST_FAILURE,
+                    Check.Code.TRIAL_OPEN);
+
     private PlanCards() {}
 
     /// Returns what the user should know about a plan that reloads nothing.
     ///
     /// @param said notes that the dialog shows elsewhere
     public static List<Card> all(ReloadPlan plan, List<Check> said) {
-        // The plan that starts the version names what nodes need for it.
-        List<Check> later =
-                plan.lasting().stream().filter(c -> c.level() == Check.Level.NOTE).toList();
-        return Stream.of(stops(plan), risks(plan, later), Optional.of(passed(plan, said)))
+        return Stream.of(stops(plan), risks(plan, List.of()), Optional.of(passed(plan, said)))
                 .flatMap(Optional::stream)
                 .filter(c -> !c.empty())
                 .toList();
@@ -174,7 +187,7 @@ public final class PlanCards {
     private static Optional<Card> risks(String id, ReloadPlan plan, List<Check> said) {
         List<Check> risks =
                 plan.checks().stream()
-                        .filter(c -> c.risk() && !c.alarming() && !said.contains(c))
+                        .filter(c -> c.warns() && !c.alarming() && !said.contains(c))
                         .toList();
         return risks.isEmpty() || plan.steps().isEmpty()
                 ? Optional.empty()
@@ -204,7 +217,7 @@ public final class PlanCards {
         Stream<TextLine> lines =
                 plan.checks().stream()
                         .filter(c ->
-                                !c.risk() && c.level() != Check.Level.STOP && !said.contains(c))
+                                !c.warns() && c.level() != Check.Level.STOP && !said.contains(c))
                         .map(PlanCards::passedLine)
                         .sorted(Comparator.comparing(line -> line.mark() != TextLine.Mark.GOOD));
         return Card.section("reload-passed", Messages.text("reload.checks"))
@@ -288,10 +301,8 @@ public final class PlanCards {
         List<Check> standing =
                 plan.checks().stream()
                         .filter(c ->
-                                !c.risk()
-                                        && (c.lasts()
-                                                || c.level() == Check.Level.WARNING
-                                                || c.code() == Check.Code.TRIAL_OPEN))
+                                c.level() == Check.Level.NOTE
+                                        && (c.lasts() || CONFIRMED_NOTES.contains(c.code())))
                         .toList();
         Card notes =
                 Card.section("reload-confirm-notes", "")
@@ -318,9 +329,9 @@ public final class PlanCards {
 
     /// Returns what nodes still need, however well the reload goes.
     public static Card lasting(String id, List<Check> checks, List<PluginBuild> builds) {
-        List<Check> calm = checks.stream().filter(Check::onlyRemindsOfRestart).toList();
+        List<Check> calm = checks.stream().filter(c -> !c.warns()).toList();
         return Card.section(id, "")
-                .with(warnings(id, checks.stream().filter(c -> !calm.contains(c)).toList(), builds))
+                .with(warnings(id, checks.stream().filter(Check::warns).toList(), builds))
                 .with(lines(calm, c -> TextLine.muted(c.text())));
     }
 

@@ -439,8 +439,13 @@ public final class NewVersionView extends Overlay {
                                 .toArray(TextLine[]::new));
     }
 
+    /// Returns the notes that the form and its steps say already.
     private static List<Check> saidAbove(ReloadPlan plan) {
-        return plan.checks().stream().filter(c -> c.code() == Check.Code.VARIABLES_UNREAD).toList();
+        return plan.checks().stream()
+                .filter(c ->
+                        c.code() == Check.Code.VARIABLES_UNREAD
+                                || c.code() == Check.Code.NEEDS_FILE)
+                .toList();
     }
 
     private List<Card> showDeclaration(VersionForm form) {

@@ -335,7 +335,12 @@ class PlanCardsTest {
         Check[] checks =
                 Stream.of(commands)
                         .map(c ->
-                                new Check(Check.Level.NOTE, Check.Code.NEEDS_FILE, List.of(), c, c))
+                                new Check(
+                                        Check.Level.WARNING,
+                                        Check.Code.NEEDS_FILE,
+                                        List.of(),
+                                        c,
+                                        c))
                         .toArray(Check[]::new);
         return PlanCards.warnings("risks", List.of(checks), List.of())[checks.length - 1]
                 .actions()
