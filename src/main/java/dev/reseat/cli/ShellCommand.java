@@ -1,5 +1,6 @@
 package dev.reseat.cli;
 
+import dev.reseat.text.ShellWords;
 import dev.reseat.vault.address.Namespace;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -71,9 +72,6 @@ final class ShellCommand {
         if (word.matches("(--)?[\\w/][\\w./:+-]*")) {
             return word;
         }
-        // PowerShell also ends a text at a typographic quote.
-        return "'"
-                + (windows ? word.replaceAll("['‘’‚‛]", "$0$0") : word.replace("'", "'\\''"))
-                + "'";
+        return windows ? ShellWords.powerShellQuoted(word) : ShellWords.posixQuoted(word);
     }
 }

@@ -1,6 +1,7 @@
 package dev.reseat.release;
 
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
+import dev.reseat.text.ShellWords;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.traits.Product;
 import java.util.stream.Collectors;
@@ -39,6 +40,6 @@ final class RegisterLine {
     }
 
     private static String quoted(String word) {
-        return word.matches("[\\w.+@/=-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+        return word.matches("[\\w.+@/=-]+") ? word : ShellWords.posixQuoted(word);
     }
 }

@@ -1,5 +1,6 @@
 package dev.reseat.release;
 
+import dev.reseat.text.ShellWords;
 import java.nio.file.Path;
 
 /// The file that holds a program after saving.
@@ -29,6 +30,6 @@ public record SavedProgram(Path file, Outcome outcome) {
 
     /// Names the command that lets everybody run the file, also through a link.
     String chmod() {
-        return "sudo chmod 755 '%s'".formatted(file.toString().replace("'", "'\\''"));
+        return "sudo chmod 755 " + ShellWords.posixQuoted(file.toString());
     }
 }

@@ -1,5 +1,6 @@
 package dev.reseat.tunnel;
 
+import dev.reseat.text.ShellWords;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -65,7 +66,7 @@ final class AskPass implements AutoCloseable {
                                 PosixFilePermissions.fromString("rwx------")));
         String command =
                 javaCommand().stream()
-                        .map(word -> "'" + word.replace("'", "'\\''") + "'")
+                        .map(ShellWords::posixQuoted)
                         .collect(Collectors.joining(" "));
         return Files.writeString(script, "#!/bin/sh\nexec " + command + " \"$@\"\n");
     }

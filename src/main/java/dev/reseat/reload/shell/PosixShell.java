@@ -1,6 +1,7 @@
 package dev.reseat.reload.shell;
 
 import dev.reseat.text.HiddenCharacters;
+import dev.reseat.text.ShellWords;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.PlannedRequest;
 import java.nio.charset.StandardCharsets;
@@ -82,7 +83,7 @@ final class PosixShell implements CopyAs {
     /// Quotes a text. If it has hidden characters, the shell makes it from their numbers, so that the command shows them.
     static String quoted(String text) {
         if (text.codePoints().noneMatch(HiddenCharacters::hidden)) {
-            return "'" + text.replace("'", "'\\''") + "'";
+            return ShellWords.posixQuoted(text);
         }
         StringBuilder numbers = new StringBuilder("\"$(printf -- '");
         text.codePoints()

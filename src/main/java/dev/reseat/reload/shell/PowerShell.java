@@ -1,5 +1,6 @@
 package dev.reseat.reload.shell;
 
+import dev.reseat.text.ShellWords;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.PlannedRequest;
 import java.util.ArrayList;
@@ -134,16 +135,12 @@ final class PowerShell implements CopyAs {
         int done = 0;
         while (other.find()) {
             if (parts.isEmpty() || done < other.start()) {
-                parts.add(literal(text.substring(done, other.start())));
+                parts.add(ShellWords.powerShellQuoted(text.substring(done, other.start())));
             }
             other.group().chars().forEach(c -> parts.add("[char]0x%04X".formatted(c)));
             done = other.end();
         }
-        parts.add(literal(text.substring(done)));
+        parts.add(ShellWords.powerShellQuoted(text.substring(done)));
         return parts.size() == 1 ? parts.getFirst() : "(" + String.join(" + ", parts) + ")";
-    }
-
-    private static String literal(String ascii) {
-        return "'" + ascii.replace("'", "''") + "'";
     }
 }
