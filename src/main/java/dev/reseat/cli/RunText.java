@@ -88,7 +88,7 @@ final class RunText {
                 .leftOut()
                 .forEach(l -> out.say(Tone.WARNING, "Left out: " + l.path() + ". " + l.why()));
         if (fresh) {
-            new RunFailures(run, Damage.atEnd(run))
+            new RunFailures(run, Damage.ofCellsAndSurvey(run))
                     .writeWarning()
                     .ifPresent(warning -> out.say(Tone.WARNING, warning));
         }
@@ -184,7 +184,7 @@ final class RunText {
         return PluginErrorGuide.explain(
                         words,
                         run.plan().traits().product(),
-                        new ErrorSources(run, Damage.atEnd(run))
+                        new ErrorSources(run, Damage.ofCellsAndSurvey(run))
                                 .ofCause(
                                         words,
                                         message.getValue().stream().map(Place::node).toList()),
@@ -234,7 +234,7 @@ final class RunText {
                                     .add(new Place(p.mount().path().value(), p.node().name())));
         }
         Namespace here = run.plan().origin().namespace();
-        for (var place : Damage.atEnd(run).places()) {
+        for (var place : Damage.ofCellsAndSurvey(run).places()) {
             with.apply(place.words()).add(new Place(place.mount().seenFrom(here), place.node()));
         }
         List<String> named = run.nodes().stream().map(PlannedNode::name).toList();

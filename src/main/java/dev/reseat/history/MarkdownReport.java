@@ -418,7 +418,7 @@ final class MarkdownReport {
                 .forEach(
                         e -> nodes.apply(new Failure(e.words(), Optional.empty())).add(e.sender()));
         Set<String> causes = new LinkedHashSet<>();
-        ErrorSources sources = new ErrorSources(run, Damage.atEnd(run));
+        ErrorSources sources = new ErrorSources(run, Damage.ofCellsAndSurvey(run));
         failures.forEach((failure, at) ->
                 PluginErrorGuide.explain(
                                 failure.words(),

@@ -384,7 +384,7 @@ final class RandomWalk {
 
     private void judge(ReloadRun run) {
         ReloadPlan plan = run.plan();
-        List<MountLocation> down = Damage.atEnd(run).mounts();
+        List<MountLocation> down = Damage.ofCellsAndSurvey(run).mounts();
         Set<PluginBuild> before = Set.copyOf(failed);
         trail.add(run.verdict().orElseThrow().shown());
         for (PlannedMount mount : plan.mounts()) {

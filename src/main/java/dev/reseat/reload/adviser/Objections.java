@@ -520,7 +520,7 @@ final class Objections {
         if (!step.repairs() || !s.attempts().harmedNeighborsTwice(plan)) {
             return Optional.empty();
         }
-        Set<MountLocation> leftDown = Set.copyOf(Damage.atEnd(s.run()).mounts());
+        Set<MountLocation> leftDown = Set.copyOf(Damage.ofCellsAndSurvey(s.run()).mounts());
         return leftDown.containsAll(s.damage().mounts()) && RepairRules.stepDown(s).isEmpty()
                 ? Optional.of(new Objection.NeighborsFailedTwice())
                 : Optional.empty();

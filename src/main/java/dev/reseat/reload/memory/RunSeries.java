@@ -177,7 +177,7 @@ public record RunSeries(List<ReloadRun> runs) {
     public Set<MountPath> paths(Assessment now) {
         Set<MountLocation> downAtEnd =
                 runs.stream()
-                        .flatMap(run -> Damage.atEnd(run).mounts().stream())
+                        .flatMap(run -> Damage.ofCellsAndSurvey(run).mounts().stream())
                         .collect(Collectors.toSet());
         Stream<FailedReload> later =
                 now.failures()

@@ -38,7 +38,9 @@ public record Damage(List<Place> places) {
 
     /// Collects what is down by the newest evidence. A check after the verdict replaces all that was found before.
     public static Damage of(ReloadRun run) {
-        return run.checkedAgain().map(c -> of(run, c.down(), false)).orElseGet(() -> atEnd(run));
+        return run.checkedAgain()
+                .map(c -> of(run, c.down(), false))
+                .orElseGet(() -> ofCellsAndSurvey(run));
     }
 
     /// Sorts the mounts that a later reading shows as down by their part in a run.
@@ -46,9 +48,8 @@ public record Damage(List<Place> places) {
         return of(run, down, false);
     }
 
-    /// Collects what the cells and the survey of a run have as down. A later check can change the cells, so a sentence about the
-    /// past passes [ReloadRun#atVerdict].
-    public static Damage atEnd(ReloadRun run) {
+    /// A later check can change the cells. For the run's end, pass [ReloadRun#atVerdict].
+    public static Damage ofCellsAndSurvey(ReloadRun run) {
         return of(run, run.otherMounts().down(), run.cells().counts().down() > 0);
     }
 

@@ -42,7 +42,9 @@ public final class SharedCause {
             String respond = mounts.size() == 1 ? "it responds" : "they respond";
             if (quoted.stream().anyMatch(words -> OneLine.ofError(words).contains(cause))) {
                 String where =
-                        nodes.equals(Damage.atEnd(run).nodes()) ? "" : " on " + Plurals.some(nodes);
+                        nodes.equals(Damage.ofCellsAndSurvey(run).nodes())
+                                ? ""
+                                : " on " + Plurals.some(nodes);
                 sentences.add(
                         "Also on %s, although %s%s: %s."
                                 .formatted(

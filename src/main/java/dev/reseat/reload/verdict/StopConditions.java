@@ -111,7 +111,9 @@ public final class StopConditions {
     private static Optional<String> earlier(ReloadRun run) {
         return run.cells().counts().down() == 0
                 ? Optional.empty()
-                : Optional.of(Damage.atEnd(run).sentence(run.plan().origin().namespace()) + ".");
+                : Optional.of(
+                        Damage.ofCellsAndSurvey(run).sentence(run.plan().origin().namespace())
+                                + ".");
     }
 
     /// The user has accepted the nodes that can't be seen. The one that got the request is probed all the same.

@@ -81,7 +81,7 @@ public final class VerdictBadge {
         if (check == null || !check.down().isEmpty() || !check.impaired().isEmpty()) {
             return false;
         }
-        if (!Damage.atEnd(run.atVerdict()).none()) {
+        if (!Damage.ofCellsAndSurvey(run.atVerdict()).none()) {
             // the mount that was down may be gone
             return false;
         }

@@ -157,7 +157,7 @@ public record RunView(
             return false;
         }
         ReloadEvent.CheckedAgain check = run.checkedAgain().get();
-        Set<DownMount.Key> before = keys(Damage.atEnd(run));
+        Set<DownMount.Key> before = keys(Damage.ofCellsAndSurvey(run));
         return !check.down().stream().map(DownMount::key).allMatch(before::contains)
                 || (!check.impaired().isEmpty() && run.verdict().filter(Verdict::good).isPresent());
     }

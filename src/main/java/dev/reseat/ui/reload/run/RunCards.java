@@ -391,7 +391,7 @@ final class RunCards {
 
     private String atEnd(Verdict verdict) {
         ReloadRun ended = run.atVerdict();
-        Damage then = Damage.atEnd(ended);
+        Damage then = Damage.ofCellsAndSurvey(ended);
         ConnectionResults closed = ConnectionResults.of(ended);
         String first = VerdictBadge.atEnd(ended, now.view().plain());
         if (first.equals(closed.downSentence())) {
