@@ -4,6 +4,7 @@ import dev.reseat.profile.EnvironmentReader;
 import dev.reseat.profile.SavedConnection;
 import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.session.Connection;
+import dev.reseat.text.ShellWords;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.signin.OfferedSettings.Sourced;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
@@ -40,7 +41,8 @@ record OtherNodeAddress(NodeAddress from, NodeAddress to, Optional<ManualStep> a
                 "%s doesn’t serve now. Set %s to another node, and keep your token for it."
                         .formatted(from, set.from()),
                 call.environment().windows()
-                        ? "$env:%s = '%s'".formatted(set.from(), to.value().replace("'", "''"))
+                        ? "$env:%s = %s"
+                                .formatted(set.from(), ShellWords.powerShellQuoted(to.value()))
                         : "export %s=%s".formatted(set.from(), call.quoted(to.value())));
     }
 

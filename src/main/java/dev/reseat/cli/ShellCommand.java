@@ -69,9 +69,6 @@ final class ShellCommand {
     }
 
     static String quoted(String word, boolean windows) {
-        if (word.matches("(--)?[\\w/][\\w./:+-]*")) {
-            return word;
-        }
-        return windows ? ShellWords.powerShellQuoted(word) : ShellWords.posixQuoted(word);
+        return windows ? ShellWords.powerShell(word) : ShellWords.posix(word);
     }
 }

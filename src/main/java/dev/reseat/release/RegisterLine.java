@@ -36,10 +36,6 @@ final class RegisterLine {
     }
 
     private static String line(String... words) {
-        return Stream.of(words).map(RegisterLine::quoted).collect(Collectors.joining(" "));
-    }
-
-    private static String quoted(String word) {
-        return word.matches("[\\w.+@/=-]+") ? word : ShellWords.posixQuoted(word);
+        return Stream.of(words).map(ShellWords::posix).collect(Collectors.joining(" "));
     }
 }

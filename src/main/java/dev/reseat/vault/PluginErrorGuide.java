@@ -1,6 +1,7 @@
 package dev.reseat.vault;
 
 import dev.reseat.text.Plurals;
+import dev.reseat.text.ShellWords;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.plugins.PluginBuild;
@@ -25,8 +26,6 @@ public final class PluginErrorGuide {
 
     /// Matches a path in an error of Go, with the colon after it.
     private static final String FILE = "(?:\\S+|(?:[A-Z]:)?[^:\\n]{1,1024}+:)";
-
-    private static final Pattern SHELL_WORD = Pattern.compile("[\\p{L}\\p{N}_./+=@,-]+");
 
     /// Finds the build that a server has looked for. A mount that restarts by itself asks for the one that it ran.
     private static final Pattern UNREGISTERED =
@@ -496,11 +495,6 @@ public final class PluginErrorGuide {
         return program.find() ? Optional.of(program.group(1)) : Optional.empty();
     }
 
-    /// Quotes a path if needed. Otherwise, a pasted `chown` would change the folder that is named before the first blank.
-    private static String forShell(String path) {
-        return SHELL_WORD.matcher(path).matches() ? path : "'" + path.replace("'", "'\\''") + "'";
-    }
-
     /// Names a file by its version, where no catalog is at hand. The history keeps no file names.
     public static String fileOf(String plugin, Optional<PluginBuild> build) {
         return ("the file of " + plugin + " " + build.map(PluginBuild::version).orElse("")).strip();
@@ -638,8 +632,7 @@ public final class PluginErrorGuide {
             boolean inPod,
             Optional<String> file,
             Request request) {
-        String path =
-                program(words).map(PluginErrorGuide::forShell).or(() -> file).orElse("the program");
+        String path = program(words).map(ShellWords::posix).or(() -> file).orElse("the program");
         Matcher uid = UID.matcher(words);
         String user = uid.find() ? uid.group(1) : "USER";
         Matcher asked = UNREGISTERED.matcher(words);

@@ -1,5 +1,6 @@
 package dev.reseat.reload.shell;
 
+import dev.reseat.text.ShellWords;
 import dev.reseat.vault.address.NodeAddress;
 import java.net.URI;
 import java.util.function.Function;
@@ -23,9 +24,9 @@ record BastionCommands(String bastion) {
         String host = bastion.matches(".*:\\d+") ? "ssh://" + bastion : bastion;
         return "# First, in another terminal: ssh -N -L %s %s\n"
                         .formatted(
-                                PosixShell.quoted(
+                                ShellWords.posixQuoted(
                                         PodCommands.LOCAL_PORT + ":" + node.host() + ":" + port),
-                                PosixShell.quoted(host))
+                                ShellWords.posixQuoted(host))
                 + request.apply(
                         new NodeAddress(
                                 at.getScheme()

@@ -1,6 +1,7 @@
 package dev.reseat.reload.shell;
 
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.text.ShellWords;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Tunnel;
 import java.net.URI;
@@ -24,15 +25,15 @@ public record PodCommands(Tunnel.Kubernetes tunnel) {
     /// @param path the program's path in the pods
     public String checksum(List<NodeAddress> nodes, String path, String sha256) {
         List<String> pods = nodes.stream().map(this::pod).distinct().toList();
-        String file = PosixShell.quoted(path);
+        String file = ShellWords.posixQuoted(path);
         List<String> lines = new ArrayList<>();
         for (String pod : pods) {
-            String warning = PosixShell.quoted("WARNING: found no executable file in " + pod);
+            String warning = ShellWords.posixQuoted("WARNING: found no executable file in " + pod);
             lines.add(
                     "%s exec %s -- test -x %s || echo %s".formatted(kubectl(), pod, file, warning));
         }
         if (!sha256.isEmpty()) {
-            lines.add("echo " + PosixShell.quoted(sha256 + "  expected"));
+            lines.add("echo " + ShellWords.posixQuoted(sha256 + "  expected"));
         }
         pods.forEach(
                 pod -> lines.add("%s exec %s -- sha256sum %s".formatted(kubectl(), pod, file)));
@@ -54,7 +55,7 @@ public record PodCommands(Tunnel.Kubernetes tunnel) {
 
     private String kubectl() {
         return "kubectl --context "
-                + PosixShell.quoted(tunnel.context())
+                + ShellWords.posixQuoted(tunnel.context())
                 + " -n "
                 + tunnel.namespace();
     }

@@ -1,10 +1,10 @@
 package dev.reseat.reload.shell;
 
-import dev.reseat.text.HiddenCharacters;
-import dev.reseat.text.ShellWords;
+import static dev.reseat.text.ShellWords.posix;
+import static dev.reseat.text.ShellWords.posixQuoted;
+
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.PlannedRequest;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -35,13 +35,13 @@ final class PosixShell implements CopyAs {
         String curl = " | curl " + CommandParts.curlOptions(wire) + NEXT_LINE;
         String headers =
                 wire.headers().stream()
-                        .map(h -> NEXT_LINE + "-H " + quoted(h.name() + ": " + h.value()))
+                        .map(h -> NEXT_LINE + "-H " + posixQuoted(h.name() + ": " + h.value()))
                         .collect(Collectors.joining());
-        String url = NEXT_LINE + quoted(node.value() + wire.path());
+        String url = NEXT_LINE + posixQuoted(node.value() + wire.path());
         if (!CommandParts.variables(wire).isEmpty()) {
             return withBody(wire, CURL_INPUT + curl + "--config -" + headers + url);
         }
-        String data = NEXT_LINE + "--data-binary " + quoted(wire.body());
+        String data = NEXT_LINE + "--data-binary " + posixQuoted(wire.body());
         return "printf 'X-Vault-Token: %s\\n' \"$VAULT_TOKEN\""
                 + curl
                 + "-H @-"
@@ -55,11 +55,12 @@ final class PosixShell implements CopyAs {
         String prefix = NEXT_LINE + program.toUpperCase(Locale.ROOT) + "_";
         StringBuilder cli = new StringBuilder(" |");
         CommandParts.cliSettings(wire, node)
-                .forEach((name, value) -> cli.append(prefix + name + "=" + word(value)));
+                .forEach((name, value) -> cli.append(prefix + name + "=" + setting(value, node)));
         cli.append(NEXT_LINE).append(program);
-        CommandParts.cliArguments(wire).forEach(argument -> cli.append(' ').append(word(argument)));
+        CommandParts.cliArguments(wire)
+                .forEach(argument -> cli.append(' ').append(posix(argument)));
         return CommandParts.variables(wire).isEmpty()
-                ? "printf '%s' " + quoted(wire.body()) + cli
+                ? "printf '%s' " + posixQuoted(wire.body()) + cli
                 : withBody(wire, "printf '%s' \"$body\"" + cli);
     }
 
@@ -67,37 +68,21 @@ final class PosixShell implements CopyAs {
     private static String withBody(PlannedRequest wire, String command) {
         List<String> texts = CommandParts.bodyTexts(wire);
         List<String> variables = CommandParts.variables(wire);
-        StringBuilder script = new StringBuilder("(\n" + JSON + "body=" + quoted(texts.getFirst()));
+        StringBuilder script =
+                new StringBuilder("(\n" + JSON + "body=" + posixQuoted(texts.getFirst()));
         for (int i = 0; i < variables.size(); i++) {
             script.append(
                     " &&\nbody=$body$(json \"${%s?}\")%s"
-                            .formatted(variables.get(i), quoted(texts.get(i + 1))));
+                            .formatted(variables.get(i), posixQuoted(texts.get(i + 1))));
         }
         return script + " &&\n" + command + "\n)";
     }
 
-    private static String word(String text) {
-        return text.matches("([\\w./-][\\w./=-]*)?") ? text : quoted(text);
-    }
-
-    /// Quotes a text. If it has hidden characters, the shell makes it from their numbers, so that the command shows them.
-    static String quoted(String text) {
-        if (text.codePoints().noneMatch(HiddenCharacters::hidden)) {
-            return ShellWords.posixQuoted(text);
+    /// An empty value needs no quotes. An address always has them, as it has for curl.
+    private static String setting(String value, NodeAddress node) {
+        if (value.isEmpty()) {
+            return "";
         }
-        StringBuilder numbers = new StringBuilder("\"$(printf -- '");
-        text.codePoints()
-                .forEach(c -> {
-                    String one = Character.toString(c);
-                    // Within double quotes, bash may take an exclamation mark for its history.
-                    if (HiddenCharacters.hidden(c) || "\\%'\"!".contains(one)) {
-                        for (byte b : one.getBytes(StandardCharsets.UTF_8)) {
-                            numbers.append(String.format("\\%03o", b & 0xff));
-                        }
-                    } else {
-                        numbers.append(one);
-                    }
-                });
-        return numbers.append("')\"").toString();
+        return value.equals(node.value()) ? posixQuoted(value) : posix(value);
     }
 }
