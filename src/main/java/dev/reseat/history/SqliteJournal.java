@@ -14,6 +14,8 @@ import dev.reseat.reload.journal.TouchedItem;
 import dev.reseat.text.TextFile;
 import dev.reseat.vault.address.Site;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -92,7 +94,10 @@ public final class SqliteJournal implements Journal {
         SQLiteConfig config = new SQLiteConfig();
         config.setBusyTimeout(BUSY_MILLIS);
         config.enforceForeignKeys(true);
-        return config.createConnection("jdbc:sqlite:" + file.toAbsolutePath());
+        // The driver reads options after a `?`. Path.toUri makes a host of a Windows share, which
+        // SQLite refuses.
+        String path = URLEncoder.encode(file.toAbsolutePath().toString(), StandardCharsets.UTF_8);
+        return config.createConnection("jdbc:sqlite:file:" + path.replace("+", "%20"));
     }
 
     @Override

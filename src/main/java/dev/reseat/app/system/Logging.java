@@ -4,13 +4,18 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
+import ch.qos.logback.core.FileAppender;
 import ch.qos.logback.core.rolling.RollingFileAppender;
+import ch.qos.logback.core.rolling.RollingPolicy;
+import ch.qos.logback.core.rolling.RolloverFailure;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
+import ch.qos.logback.core.rolling.helper.CompressionMode;
 import ch.qos.logback.core.util.FileSize;
 import dev.reseat.history.OwnerOnly;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,21 +39,15 @@ public final class Logging {
         encoder.start();
         RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>();
         appender.setContext(context);
-        appender.setFile(file.toString());
+        // Logback trims the text, and a relative path can begin with a space.
+        appender.setFile(file.toAbsolutePath().toString());
         appender.setEncoder(encoder);
         own(file);
-        FixedWindowRollingPolicy rolling = new OwnWindow(file);
-        rolling.setContext(context);
-        rolling.setParent(appender);
-        rolling.setFileNamePattern(file + ".%i");
-        rolling.setMinIndex(1);
-        rolling.setMaxIndex(2);
-        rolling.start();
         SizeBasedTriggeringPolicy<ILoggingEvent> size = new SizeBasedTriggeringPolicy<>();
         size.setContext(context);
         size.setMaxFileSize(new FileSize(2 * FileSize.MB_COEFFICIENT));
         size.start();
-        appender.setRollingPolicy(rolling);
+        appender.setRollingPolicy(new OlderLogs(file));
         appender.setTriggeringPolicy(size);
         appender.start();
         context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.WARN);
@@ -65,18 +64,48 @@ public final class Logging {
         }
     }
 
-    /// Restricts each new file like the first one.
-    private static final class OwnWindow extends FixedWindowRollingPolicy {
-        private final Path file;
+    /// Keeps two older files, and restricts each new one like the first. Logback's own policies read the whole path as a
+    /// pattern, in which `%` and brackets have a meaning.
+    private record OlderLogs(Path file) implements RollingPolicy {
+        @Override
+        public void rollover() {
+            try {
+                if (Files.exists(older(1))) {
+                    Files.move(older(1), older(2), StandardCopyOption.REPLACE_EXISTING);
+                }
+                Files.move(file, older(1));
+            } catch (IOException e) {
+                throw new RolloverFailure("the log can’t be renamed", e);
+            }
+            own(file);
+        }
 
-        OwnWindow(Path file) {
-            this.file = file;
+        private Path older(int number) {
+            return file.resolveSibling(file.getFileName() + "." + number);
         }
 
         @Override
-        public void rollover() {
-            super.rollover();
-            own(file);
+        public String getActiveFileName() {
+            return file.toAbsolutePath().toString();
+        }
+
+        @Override
+        public CompressionMode getCompressionMode() {
+            return CompressionMode.NONE;
+        }
+
+        @Override
+        public void setParent(FileAppender<?> appender) {}
+
+        @Override
+        public void start() {}
+
+        @Override
+        public void stop() {}
+
+        @Override
+        public boolean isStarted() {
+            return true;
         }
     }
 }
