@@ -54,6 +54,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import okhttp3.ResponseBody;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -395,7 +396,19 @@ class ArchitectureTest {
         for (String library : List.of("javafx..", "org.controlsfx..", "atlantafx..")) {
             onlyIn(library, window, "everything else runs without a window");
         }
-        onlyIn("okhttp3..", List.of("client"), "one room talks to servers");
+        onlyIn("okhttp3..", List.of("client", "text"), "one room talks to servers");
+        holds(
+                noClasses()
+                        .that()
+                        .resideInAPackage("dev.reseat.text..")
+                        .should()
+                        .dependOnClassesThat(
+                                resideInAPackage("okhttp3..")
+                                        .and(
+                                                DescribedPredicate.not(
+                                                        JavaClass.Predicates.equivalentTo(
+                                                                ResponseBody.class))))
+                        .because("text uses OkHttp only to decode"));
         onlyIn(
                 "tools.jackson..",
                 List.of("client", "tunnel", "practice", "history", "profile.json", "cli", "app"),

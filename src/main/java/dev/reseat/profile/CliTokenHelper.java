@@ -61,10 +61,15 @@ record CliTokenHelper(String command, Map<String, String> environment) implement
             if (!Files.isRegularFile(path)) {
                 return Optional.empty();
             }
-            String text = COMMENT.matcher(TextFile.read(path)).replaceAll("");
+            String settings = TextFile.decodeSettings(TextFile.bytes(path));
+            String text = COMMENT.matcher(settings).replaceAll("");
             Matcher setting = SETTING.matcher(text);
             if (setting.find()) {
                 String command = setting.group(1).replaceAll("\\\\(.)", "$1");
+                if (!TextFile.whole(command)) {
+                    throw new IOException(
+                            "its token_helper has an unreadable character, so save it in UTF-8");
+                }
                 return command.isBlank()
                         ? Optional.empty()
                         : Optional.of(new CliTokenHelper(command, environment));
@@ -85,7 +90,11 @@ record CliTokenHelper(String command, Map<String, String> environment) implement
 
     @Override
     public Token get(NodeAddress server) throws IOException {
-        return new Token(run("get", server, ""));
+        Token token = new Token(run("get", server, ""));
+        if (!TextFile.whole(token.reveal())) {
+            throw new IOException("its answer isn’t in UTF-8");
+        }
+        return token;
     }
 
     @Override

@@ -76,7 +76,7 @@ public record Defaults(Map<String, String> values, List<String> trouble) {
         Properties read = new Properties();
         List<String> trouble = new ArrayList<>();
         try {
-            String text = TextFile.read(file);
+            String text = TextFile.decodeSettings(TextFile.bytes(file));
             read.load(new StringReader(escaped(TRAILING_COMMENT.matcher(text).replaceAll(""))));
             keepWholePath(text, read);
         } catch (IOException | IllegalArgumentException e) {
@@ -115,8 +115,7 @@ public record Defaults(Map<String, String> values, List<String> trouble) {
         for (String written : read.stringPropertyNames()) {
             String name = written.toLowerCase(Locale.ROOT).replace('_', '-');
             String value = TextFile.bare(read.getProperty(written));
-            Optional<String> mistake =
-                    KNOWN.contains(name) ? mistake(name, value) : Optional.of("is unknown");
+            Optional<String> mistake = mistake(name, value);
             if (mistake.isPresent()) {
                 trouble.add("%s: %s %s. It is ignored.".formatted(file, written, mistake.get()));
             } else if (!value.isEmpty()) {
@@ -132,6 +131,12 @@ public record Defaults(Map<String, String> values, List<String> trouble) {
 
     /// Returns a clause without the value, which can have a password.
     private static Optional<String> mistake(String name, String value) {
+        if (!TextFile.whole(name + value)) {
+            return Optional.of("has an unreadable character, so save the file in UTF-8");
+        }
+        if (!KNOWN.contains(name)) {
+            return Optional.of("is unknown");
+        }
         boolean right =
                 switch (name) {
                     case "address" -> ServerAddress.problemWith(value).isEmpty();

@@ -185,10 +185,12 @@ public final class EnvironmentReader {
                 throw new IOException(
                         "the file is larger than %d KiB".formatted(LARGEST_TOKEN / 1024));
             }
-            Token token = new Token(TextFile.read(file));
+            String text = TextFile.decodeSettings(TextFile.bytes(file));
+            Token token = new Token(text);
             if (token.reveal().matches("[!-~]*")) {
                 return token.isEmpty() ? null : new Sourced<>(token, from);
             }
+            var _ = TextFile.requireWhole(text);
         } catch (IOException e) {
             why = e.getMessage();
         }

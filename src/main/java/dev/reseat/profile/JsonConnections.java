@@ -110,7 +110,7 @@ public final class JsonConnections implements ConnectionFiles {
     @Override
     public List<SavedConnection> read(Path file, Consumer<String> remark) throws IOException {
         List<JsonFields> read =
-                JsonFields.parse(TextFile.read(file), MOST_IMPORTED).stream()
+                JsonFields.parse(JsonReader.decode(TextFile.bytes(file)), MOST_IMPORTED).stream()
                         .map(f -> f.renamed(JsonConnections::usual))
                         .toList();
         Set<String> unknown = new TreeSet<>();

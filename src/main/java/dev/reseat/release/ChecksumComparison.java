@@ -17,10 +17,11 @@ final class ChecksumComparison {
     private final List<ChecksumList> used = new ArrayList<>();
 
     /// @param given the lists that the user gave; without any, those beside the file count
-    ChecksumComparison(ShippedFile file, List<ChecksumList> given) {
+    ChecksumComparison(ShippedFile file, List<ChecksumList> given) throws ReleaseException {
         this.file = file;
         this.given = !given.isEmpty();
         this.beside = this.given ? List.of() : ChecksumList.beside(file.path());
+        ChecksumList.checkTotal(beside, "The checksum lists beside " + file.name());
         this.lists =
                 this.given
                         ? given
@@ -67,7 +68,7 @@ final class ChecksumComparison {
 
     private Program unchecked(Program program) {
         return beside.stream()
-                .flatMap(list -> ChecksumList.tooLarge(list).stream())
+                .flatMap(list -> ChecksumList.whyUnread(list).stream())
                 .findFirst()
                 .map(program::unchecked)
                 .orElse(program);
@@ -81,8 +82,10 @@ final class ChecksumComparison {
     static ReleaseException notListed(ChecksumList list, ShippedFile file) {
         return new ReleaseException(
                 Code.NOT_LISTED,
-                "%s has no line for %s, so they may be from different releases. Choose the right list, or the file alone."
-                        .formatted(list.name(), file.name()));
+                ChecksumList.notUtf8(list.path())
+                        .orElse(
+                                "%s has no line for %s, so they may be from different releases. Choose the right list, or the file alone."
+                                        .formatted(list.name(), file.name())));
     }
 
     private static boolean needSha512(List<ChecksumList> lists) {

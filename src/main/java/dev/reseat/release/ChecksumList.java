@@ -23,6 +23,9 @@ final class ChecksumList {
     /// In bytes; enough for 7,000 files.
     private static final int LARGEST = 1_000_000;
 
+    /// In bytes, for all lists of a folder or a selection. Their lines stay in memory.
+    private static final int LARGEST_TOTAL = 10_000_000;
+
     /// In digits. Only its length tells the algorithm of a sum.
     private static final int SHA256_LENGTH = 64;
 
@@ -61,7 +64,7 @@ final class ChecksumList {
             Pattern.compile(
                     "(?im)[0-9a-f]{56}|^[0-9a-f]{32,40}(?: [ *]|\\s*$)|^\\W*(?:md5|sha-?\\d+)\\b.{0,300}[0-9a-f]{32}");
 
-    private final String name;
+    private final Path path;
     private final List<Entry> lines;
     private final Set<String> sums = new HashSet<>();
     private final Map<String, Set<String>> sumsByFile = new HashMap<>();
@@ -72,8 +75,8 @@ final class ChecksumList {
         }
     }
 
-    private ChecksumList(String name, List<Entry> lines) {
-        this.name = name;
+    private ChecksumList(Path path, List<Entry> lines) {
+        this.path = path;
         this.lines = lines;
         for (Entry line : lines) {
             sums.add(line.sum());
@@ -85,7 +88,11 @@ final class ChecksumList {
 
     /// Returns the name of its file.
     String name() {
-        return name;
+        return FileNames.of(path);
+    }
+
+    Path path() {
+        return path;
     }
 
     List<Entry> lines() {
@@ -108,14 +115,60 @@ final class ChecksumList {
                             .lines()
                             .flatMap(line -> line(line.strip(), name).stream())
                             .toList();
-            return lines.isEmpty() ? Optional.empty() : Optional.of(new ChecksumList(name, lines));
+            return lines.isEmpty() ? Optional.empty() : Optional.of(new ChecksumList(file, lines));
         } catch (IOException _) {
             return Optional.empty();
         }
     }
 
+    /// Refuses files that are too large together, before any is read as a list.
+    ///
+    /// @param subject names them for the user
+    static void checkTotal(List<Path> files, String subject) throws ReleaseException {
+        long total = 0;
+        for (Path file : files) {
+            total += mayBeList(file) ? file.toFile().length() : 0;
+            if (total > LARGEST_TOTAL) {
+                throw new ReleaseException(
+                        ReleaseException.Code.TOO_LARGE,
+                        "%s are larger than %s MB together, which is the limit. Choose the program or archive with only its own list."
+                                .formatted(subject, LARGEST_TOTAL / 1_000_000));
+            }
+        }
+    }
+
+    private static boolean mayBeList(Path file) {
+        try {
+            FileFormat format = ShippedFile.at(file).format();
+            return !format.opens() && !format.executable() && Files.size(file) <= LARGEST;
+        } catch (ReleaseException | IOException _) {
+            return false;
+        }
+    }
+
+    /// Says why a file's sums can't all be read. Empty if they can, or it has none.
+    static Optional<String> whyUnread(Path file) {
+        return tooLarge(file).or(() -> notUtf8(file));
+    }
+
+    /// Names the cure if a line with a sum has lost bytes.
+    static Optional<String> notUtf8(Path file) {
+        try {
+            if (!mayBeList(file)
+                    || TextFile.decode(TextFile.bytes(file, LARGEST))
+                            .lines()
+                            .filter(line -> !TextFile.whole(line))
+                            .noneMatch(line -> ANY_SUM.matcher(line.replace("\0", "")).find())) {
+                return Optional.empty();
+            }
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+        return Optional.of(FileNames.of(file) + " has unreadable characters, so save it in UTF-8.");
+    }
+
     /// Names the limit if a text is too large to be read as a list.
-    static Optional<String> tooLarge(Path file) {
+    private static Optional<String> tooLarge(Path file) {
         try (InputStream in = TextFile.open(file)) {
             if (Files.size(file) <= LARGEST
                     || !ANY_SUM.matcher(TextFile.decode(in.readNBytes(LARGEST))).find()) {

@@ -2,6 +2,7 @@ package dev.reseat.release;
 
 import dev.reseat.release.ReleaseException.Code;
 import dev.reseat.text.Plurals;
+import dev.reseat.text.TextFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ public final class Release {
     /// @param files at least one
     /// @throws ReleaseException if they hold no program, or one of them is damaged or contradicts its list, or a list can't be used
     public static Release read(List<Path> files) throws ReleaseException {
+        checkTotal(files);
         List<ShippedFile> shipped = new ArrayList<>();
         List<ShippedFile> others = new ArrayList<>();
         List<ChecksumList> lists = new ArrayList<>();
@@ -69,6 +71,7 @@ public final class Release {
 
     /// Reads the next files that the user gives. Checksum lists alone are compared with this release; anything else replaces it.
     public Release then(List<Path> files) throws ReleaseException {
+        checkTotal(files);
         List<Path> all = new ArrayList<>();
         if (files.stream()
                 .allMatch(f -> Files.isRegularFile(f) && ChecksumList.read(f).isPresent())) {
@@ -78,10 +81,15 @@ public final class Release {
         return read(all);
     }
 
+    private static void checkTotal(List<Path> files) throws ReleaseException {
+        ChecksumList.checkTotal(files, "These checksum lists");
+    }
+
     private static List<Program> linuxLines(ShippedFile file, ChecksumList list) {
         Program.Source source = new Program.Source(file, 0, FileFormat.TEXT);
         return list.lines().stream()
                 .filter(line -> line.sha256() && FileNames.mayBeLinuxProgram(line.file()))
+                .filter(line -> TextFile.whole(line.file()))
                 .map(line ->
                         new Program(line.file(), line.sum(), Platform.UNKNOWN, false, "", source))
                 .toList();
@@ -91,6 +99,8 @@ public final class Release {
     private static boolean meantAsList(ShippedFile file) {
         return !signs(file)
                 && (ChecksumList.named(file.path())
+                        || (file.format() == FileFormat.UNKNOWN
+                                && ChecksumList.notUtf8(file.path()).isPresent())
                         || (file.format() == FileFormat.TEXT
                                 && ChecksumList.mayHoldSums(file.path())));
     }
@@ -105,9 +115,12 @@ public final class Release {
 
     private static String noProgram(List<ShippedFile> others, List<ChecksumList> lists) {
         if (others.isEmpty()) {
-            return ("%s is a checksum list without the SHA-256 of a Linux program. The catalog needs that,"
-                            + " so choose the archive or the program too.")
-                    .formatted(lists.getFirst().name());
+            ChecksumList list = lists.getFirst();
+            return ChecksumList.notUtf8(list.path())
+                    .orElse(
+                            ("%s is a checksum list without the SHA-256 of a Linux program. The catalog needs that,"
+                                            + " so choose the archive or the program too.")
+                                    .formatted(list.name()));
         }
         ShippedFile file = others.getFirst();
         if (meantAsList(file)) {
@@ -121,7 +134,7 @@ public final class Release {
     }
 
     private static String noSums(ShippedFile list) {
-        return ChecksumList.tooLarge(list.path())
+        return ChecksumList.whyUnread(list.path())
                 .orElse(
                         "%s is %s, and Reseat finds no list of SHA-256 or SHA-512 sums in it. Choose such a list, or the program or archive alone."
                                 .formatted(list.name(), list.format().noun()));

@@ -2,24 +2,22 @@ package dev.reseat.text;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
+import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import okhttp3.ResponseBody;
 
-/// Reads text files that users bring. Editors, shells and spreadsheets save them in different encodings.
+/// Reads text files that users bring. They are in UTF-8, unless a byte-order mark names another encoding.
 public final class TextFile {
     /// In bytes. A larger file is another one, selected by mistake.
     public static final int LARGEST = 10_000_000;
 
-    private static final char BYTE_ORDER_MARK = '\uFEFF';
-    private static final Charset WINDOWS = Charset.forName("windows-1252");
+    /// Stands for bytes that aren't in the encoding.
+    private static final char REPLACEMENT = '\uFFFD';
 
     private static final Pattern AROUND =
             Pattern.compile("^[\\p{Z}\\p{C}]++|(?<![\\p{Z}\\p{C}])[\\p{Z}\\p{C}]+$");
@@ -35,11 +33,47 @@ public final class TextFile {
         return quoted.matches() ? quoted.group(1) : text;
     }
 
-    /// Reads a file of up to [#LARGEST] bytes.
+    /// Reads a file of up to [#LARGEST] bytes, in which every character counts.
     ///
     /// @throws IOException if it can't be read; the message is a clause about the file, such as *it doesn’t exist*
     public static String read(Path file) throws IOException {
-        return decode(bytes(file));
+        return requireWhole(decode(bytes(file)));
+    }
+
+    /// Decodes a file whose comments may be in any encoding. The caller checks that each value [is whole][#whole].
+    ///
+    /// @throws IOException if even its ASCII is unreadable; the message is a clause about the file
+    public static String decodeSettings(byte[] content) throws IOException {
+        String text = decode(content);
+        if (text.indexOf(0) >= 0) {
+            throw notUtf8(text, text.indexOf(0));
+        }
+        return text;
+    }
+
+    /// Returns false if decoding has lost bytes. UTF-16 without a byte-order mark leaves zeros.
+    public static boolean whole(String decoded) {
+        return decoded.indexOf(REPLACEMENT) < 0 && decoded.indexOf(0) < 0;
+    }
+
+    /// Returns the text of a file if it [is whole][#whole].
+    ///
+    /// @throws IOException if it isn't; the message is a clause about the file
+    public static String requireWhole(String decoded) throws IOException {
+        if (!whole(decoded)) {
+            throw notUtf8(decoded, Math.max(decoded.indexOf(REPLACEMENT), decoded.indexOf(0)));
+        }
+        return decoded;
+    }
+
+    private static IOException notUtf8(String text, int offset) {
+        return notUtf8(text.substring(0, offset + 1).lines().count());
+    }
+
+    /// Returns the refusal of a file that has lost bytes. It repeats no text, which could be a secret.
+    public static IOException notUtf8(long line) {
+        return new IOException(
+                "it has an unreadable character in line " + line + ", so save it in UTF-8");
     }
 
     /// Reads the content as it is, with the same limit and messages.
@@ -91,27 +125,12 @@ public final class TextFile {
         return Files.notExists(file) || (folder != null && !Files.isDirectory(folder));
     }
 
-    /// Decodes UTF-8 and UTF-16, with or without a byte-order mark. Anything else is text of an older Windows.
+    /// Decodes UTF-8, or the encoding that a byte-order mark names. Other bytes become U+FFFD.
     public static String decode(byte[] content) {
-        String text = new String(content, charset(content));
-        return text.indexOf(BYTE_ORDER_MARK) == 0 ? text.substring(1) : text;
-    }
-
-    private static Charset charset(byte[] content) {
-        int first = content.length > 0 ? content[0] & 0xFF : -1;
-        int second = content.length > 1 ? content[1] & 0xFF : -1;
-        // ASCII in UTF-16 has a zero in every other byte.
-        if ((first == 0xFF && second == 0xFE) || (first > 0 && second == 0)) {
-            return StandardCharsets.UTF_16LE;
-        }
-        if ((first == 0xFE && second == 0xFF) || (first == 0 && second > 0)) {
-            return StandardCharsets.UTF_16BE;
-        }
         try {
-            var _ = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(content));
-            return StandardCharsets.UTF_8;
-        } catch (CharacterCodingException _) {
-            return WINDOWS;
+            return ResponseBody.create(content, null).string();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

@@ -192,14 +192,10 @@ class DefaultsTest {
     }
 
     @Test
-    void theEncodingOfTheEditorDoesNotMatter() throws IOException {
+    void aByteOrderMarkNamesTheEncoding() throws IOException {
         Path file = folder.resolve("defaults.properties");
         String text = "address = https://vault.example.com:8200\nnamespace = prüfung\n";
-        for (Charset charset :
-                List.of(
-                        StandardCharsets.UTF_8,
-                        StandardCharsets.UTF_16,
-                        StandardCharsets.ISO_8859_1)) {
+        for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16)) {
             Files.write(file, text.getBytes(charset));
             assertEquals("prüfung", Defaults.read(file).values().get("namespace"));
         }

@@ -230,7 +230,7 @@ class EnvironmentReaderTest {
     @ValueSource(
             strings = {"hvs.EXAMPLE", "\uFEFFhvs.EXAMPLE\r\n", "\"hvs.EXAMPLE\"", "root\u200B"})
     void aTokenFileIsReadHoweverItIsSaved(String content) throws IOException {
-        for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
+        for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16)) {
             Files.write(home.resolve(".vault-token"), content.getBytes(charset));
             assertEquals(
                     content.contains("root") ? "root" : "hvs.EXAMPLE",

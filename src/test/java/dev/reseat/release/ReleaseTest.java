@@ -25,11 +25,13 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -144,6 +146,43 @@ class ReleaseTest {
                 "corp-sso doesn’t match",
                 ARCHIVE,
                 file("sums", OTHER_SUM + "  corp-sso"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"windows-1251", "UTF-16LE", "UTF-16BE"})
+    void aListThatHasLostTheNameIsNeverSkippedInSilence(String encoding) throws Exception {
+        byte[] list = (OTHER_SUM + "  отдел\n").getBytes(Charset.forName(encoding));
+
+        assertRefused(Code.NOT_LISTED, "save it in UTF-8", ARCHIVE, file("release.txt", list));
+        assertRefused(Code.NO_PROGRAM, "save it in UTF-8", file("SHA256SUMS", list));
+        ProgramCheck beside = program(ARCHIVE).checks().getFirst();
+        assertEquals(ProgramCheck.Code.SUM_UNCHECKED, beside.code());
+        assertTrue(beside.text().contains("save it in UTF-8"), beside::text);
+    }
+
+    @Test
+    void otherLinesOfAListMayBeInAnyEncoding() throws Exception {
+        String lines = "# Отдел\n" + OTHER_SUM + "  отдел\n" + ARCHIVE.line();
+        Item list = file("SHA256SUMS", lines.getBytes(Charset.forName("windows-1251")));
+
+        assertEquals(ProgramCheck.Code.SUM_CONFIRMED, codes(program(ARCHIVE, list)).getFirst());
+    }
+
+    @Test
+    void tooManyBytesOfListsAreRefusedUnlessTheRightOneIsChosen() throws Exception {
+        Item own = file("checksums.txt", ARCHIVE.line());
+        List<Path> lists = new ArrayList<>(List.of(own.in(folder)));
+        String filler = "#".repeat(999_000);
+        for (int i = 0; i < 10; i++) {
+            lists.add(file("SHA256SUMS." + i, filler).in(folder));
+        }
+        assertEquals(ProgramCheck.Code.SUM_CONFIRMED, codes(program(ARCHIVE)).getFirst());
+
+        lists.add(file("SHA256SUMS.10", filler).in(folder));
+
+        assertRefused(Code.TOO_LARGE, "larger than 10 MB together", ARCHIVE);
+        assertFails(Code.TOO_LARGE, "larger than 10 MB together", () -> Release.read(lists));
+        assertEquals(ProgramCheck.Code.SUM_CONFIRMED, codes(program(ARCHIVE, own)).getFirst());
     }
 
     @Test

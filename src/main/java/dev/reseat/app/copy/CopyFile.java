@@ -4,6 +4,7 @@ import dev.reseat.practice.ClusterCopy;
 import dev.reseat.practice.ClusterCopy.CopiedMount;
 import dev.reseat.practice.SimulatedServer;
 import dev.reseat.profile.json.JsonFile;
+import dev.reseat.profile.json.JsonReader;
 import dev.reseat.text.HiddenCharacters;
 import dev.reseat.text.TextFile;
 import dev.reseat.ui.state.Practice;
@@ -79,7 +80,7 @@ public record CopyFile(
     ///
     /// @throws IOException if the file is anything else; the message is a clause about it
     public static CopyFile read(Path file) throws IOException {
-        return CopyReader.read(TextFile.decode(TextFile.bytes(file, LARGEST)));
+        return CopyReader.read(JsonReader.decode(TextFile.bytes(file, LARGEST)));
     }
 
     /// Returns the cluster as its servers name it. The copy has the shown form of invisible characters.

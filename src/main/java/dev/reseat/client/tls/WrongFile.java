@@ -46,9 +46,13 @@ final class WrongFile extends IOException {
         if (kind.equals(PKCS12) && !file.toString().matches("(?i).*[.](p12|pfx)")) {
             kind += ", which needs the ending .p12";
         }
-        return kind.isEmpty()
-                ? "there is no " + wanted + " in this file"
-                : "this is " + kind + ", not a " + wanted;
+        if (!kind.isEmpty()) {
+            return "this is " + kind + ", not a " + wanted;
+        }
+        String none = "there is no " + wanted + " in this file";
+        return TextFile.whole(TextFile.decode(content))
+                ? none
+                : none + "; if it is a text, save it in UTF-8";
     }
 
     private static String labelled(String label) {

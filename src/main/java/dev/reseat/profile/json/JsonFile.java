@@ -50,7 +50,7 @@ public final class JsonFile {
             return List.of();
         }
         try {
-            return JsonFields.parse(TextFile.read(file), MOST_ENTRIES);
+            return JsonFields.parse(JsonReader.decode(TextFile.bytes(file)), MOST_ENTRIES);
         } catch (IOException e) {
             aside = free(e instanceof FileKind.Newer ? ".newer" : ".broken");
             String renames =

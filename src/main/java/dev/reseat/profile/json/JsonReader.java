@@ -1,8 +1,11 @@
 package dev.reseat.profile.json;
 
 import dev.reseat.text.HiddenCharacters;
+import dev.reseat.text.TextFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -56,6 +59,25 @@ public final class JsonReader {
     private JsonReader(String source, JsonParser parser) {
         this.source = source;
         this.parser = parser;
+    }
+
+    /// Decodes a file, and refuses it if anything but a comment has lost bytes.
+    public static String decode(byte[] content) throws IOException {
+        String text = TextFile.decodeSettings(content);
+        // Reseat's own files can have a real U+FFFD, in a name from a server.
+        if (TextFile.whole(text) || Arrays.equals(content, text.getBytes(StandardCharsets.UTF_8))) {
+            return text;
+        }
+        return read(text, JsonReader::requireWholeValues);
+    }
+
+    private String requireWholeValues() throws IOException {
+        do {
+            if (!TextFile.whole(parser.getString())) {
+                throw TextFile.notUtf8(line());
+            }
+        } while (!parser.streamReadContext().inRoot() && parser.nextToken() != null);
+        return source;
     }
 
     /// Reads a text with one value.
@@ -208,7 +230,11 @@ public final class JsonReader {
         }
         TokenStreamLocation at =
                 e.getLocation() == null ? parser.currentLocation() : e.getLocation();
-        return invalid(at.getLineNr(), cause(Math.clamp(at.getCharOffset(), 0, source.length())));
+        int offset = Math.clamp(at.getCharOffset(), 0, source.length());
+        if (offset < source.length() && !TextFile.whole(source.substring(offset, offset + 1))) {
+            return TextFile.notUtf8(at.getLineNr());
+        }
+        return invalid(at.getLineNr(), cause(offset));
     }
 
     /// Tells the cause by the character at which the parser has stopped.

@@ -47,7 +47,6 @@ class CertificateFilesTest {
         forms.put("PEM", pem.getBytes(LATIN));
         forms.put("DER", der);
         forms.put("PowerShell 5", ("\uFEFF" + pem).getBytes(StandardCharsets.UTF_16LE));
-        forms.put("UTF-16 without a mark", pem.getBytes(StandardCharsets.UTF_16LE));
         forms.put(
                 "Notepad", ("\uFEFF" + pem.replace("\n", "\r\n")).getBytes(StandardCharsets.UTF_8));
         forms.put("a chat", pem.replace("-----", "\u2014\u2013").getBytes(StandardCharsets.UTF_8));
@@ -83,6 +82,17 @@ class CertificateFilesTest {
     void aCertificateIsReadHoweverItIsSaved(Map.Entry<String, byte[]> form) throws IOException {
         Path file = Files.write(folder.resolve("ca"), form.getValue());
         assertEquals(List.of(OURS.certificate()), Trust.chosen(file).certificates());
+    }
+
+    @Test
+    void utf16WithoutAMarkIsToldItsCure() throws IOException {
+        Path file = folder.resolve("ca");
+        OURS.pem(file);
+        Files.writeString(file, Files.readString(file), StandardCharsets.UTF_16LE);
+
+        String why = assertThrows(IOException.class, () -> Trust.chosen(file)).getMessage();
+
+        assertTrue(why.endsWith("save it in UTF-8"), why);
     }
 
     @Test
