@@ -41,13 +41,10 @@ record SeenCluster(
     static final int FORMAT = 1;
 
     /// The stored fields of a [Mount].
-    ///
-    /// @param description always empty; earlier releases expect the field
     record StoredMount(
             MountPath path,
             String plugin,
             String accessor,
-            String description,
             String configuredVersion,
             @Nullable PluginBuild running,
             String deprecation,
@@ -57,7 +54,6 @@ record SeenCluster(
                     m.path(),
                     m.plugin(),
                     m.accessor(),
-                    "",
                     m.configuredVersion(),
                     m.running(),
                     m.deprecation(),
@@ -69,7 +65,7 @@ record SeenCluster(
                     path,
                     plugin,
                     accessor,
-                    description,
+                    "",
                     configuredVersion,
                     running,
                     deprecation,
