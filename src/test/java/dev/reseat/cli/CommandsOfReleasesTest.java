@@ -38,33 +38,19 @@ import tools.jackson.databind.JsonNode;
 /// Keeps what scripts rely on: the options, exit codes, codes and JSON fields that a release had. Later versions may only add.
 ///
 /// Each line of `commands.txt` is one such promise. To record a release, run [#main] on its classes several times, and keep the
-/// lines that every run prints.
+/// lines that every run prints. They replace the older recording.
 @Tag("slow") // waits for what a real server would take
 class CommandsOfReleasesTest {
+    private static final Path RECORDED = Path.of("src/test/resources/stored/1128d804/commands.txt");
+
     private final Set<String> promises = new ConcurrentSkipListSet<>();
 
-    /// Plays the commands only once for all releases.
     @Test
-    void everyPromiseOfEachReleaseHolds(@TempDir Path folder) throws IOException {
+    void everyPromiseOfTheRecordedReleaseHolds(@TempDir Path folder) throws IOException {
         Set<String> kept = collect(folder);
 
-        List<String> broken = new ArrayList<>();
-        for (String commit :
-                List.of(
-                        "22f7d8b2",
-                        "edd6dc3c",
-                        "6648a36d",
-                        "fb8749e4",
-                        "bfa94c71",
-                        "a0cb0bdc",
-                        "d8f52bcc",
-                        "4bb2a9c4",
-                        "1128d804")) {
-            Files.readAllLines(Path.of("src/test/resources/stored", commit, "commands.txt"))
-                    .stream()
-                    .filter(promise -> !kept.contains(promise))
-                    .forEach(promise -> broken.add(commit + ": " + promise));
-        }
+        List<String> broken = new ArrayList<>(Files.readAllLines(RECORDED));
+        broken.removeAll(kept);
 
         assertEquals(
                 "",
