@@ -49,7 +49,7 @@ class ClipboardTest {
     @Test
     void rowsArePastedAsText() {
         List<String> lines = rows(KeyCode.CONTROL, KeyCode.C);
-        assertEquals("Path\tPlugin\tRunning\tAfter reload\tState\tAccessor", lines.getFirst());
+        assertEquals("Path\tPlugin\tRunning\tAfter reload\tState", lines.getFirst());
         assertTrue(lines.get(1).startsWith("auth/corp-ci/\tcorp-sso\tv0.9.2\t"), lines.get(1));
         assertEquals(2, lines.size());
     }

@@ -91,8 +91,7 @@ public final class MountsModel {
                                 "mounts.accessor",
                                 176,
                                 (MountRow r) -> r.mount().accessor())
-                        .hidden()
-                        .copied(),
+                        .hidden(),
                 Column.version(
                                 "configured",
                                 "mounts.configured",

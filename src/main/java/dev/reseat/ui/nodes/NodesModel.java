@@ -76,8 +76,7 @@ public final class NodesModel {
                                         r -> Optional.of(NodeBadge.brief(r.node(), r.seen()))))
                         .uncut(r -> NodeBadge.brief(r.node(), r.seen()).word())
                         .filtered()
-                        .worded(STATES)
-                        .written(NodesModel::exportedStatus),
+                        .worded(STATES),
                 Column.words("seal", "nodes.seal", 84, (NodeRow r) -> r.node().seal().label())
                         .filtered()
                         .worded(ids(SealStatus.values(), SealStatus::label)),
@@ -86,7 +85,6 @@ public final class NodesModel {
                         .ordered(
                                 NodeRow::lastEcho,
                                 Comparator.nullsFirst(Comparator.<Instant>reverseOrder()))
-                        .exportedAs("Last echo")
                         .field("last_echo")
                         .written(NodeRow::lastEcho),
                 Column.words("raft", "nodes.raft", 126, (NodeRow r) -> r.raft().text())
@@ -96,12 +94,6 @@ public final class NodesModel {
                         .uncut(NodeRow::place)
                         .field("api_address")
                         .written(r -> r.node().published().value()));
-    }
-
-    /// Keeps the released word for a late heartbeat, because scripts read it.
-    private static String exportedStatus(NodeRow row) {
-        String word = row.seen().word();
-        return word.equals(Messages.text("node.lateEcho")) ? "late echo" : word;
     }
 
     private static List<View> views() {

@@ -35,16 +35,12 @@ public record Column<R>(
     /// The appearance of a column's cells.
     ///
     /// @param width in pixels at the default text size; the last column takes the remaining space
-    /// @param copied true if it is exported even while it is hidden
-    /// @param exported its title in copies and files
     /// @param csvTitle its title in CSV, which has the values of JSON
     /// @param inSight true if it is drawn further left rather than outside the table
     public record Look<R>(
             Supplier<TableCell<R, R>> cells,
             double width,
             boolean shown,
-            boolean copied,
-            String exported,
             String csvTitle,
             boolean inSight) {}
 
@@ -67,14 +63,7 @@ public record Column<R>(
                 id,
                 Messages.text(key),
                 text,
-                new Look<>(
-                        TableCells.words(text),
-                        width,
-                        true,
-                        false,
-                        Messages.text(key),
-                        Messages.text(key),
-                        false),
+                new Look<>(TableCells.words(text), width, true, Messages.text(key), false),
                 new Key<>(text, Comparator.naturalOrder()),
                 id,
                 nothingWhereBlank(text),
@@ -116,67 +105,17 @@ public record Column<R>(
 
     /// Returns a copy with other cells.
     public Column<R> cells(Supplier<TableCell<R, R>> cells) {
-        return look(
-                new Look<>(
-                        cells,
-                        look.width,
-                        look.shown,
-                        look.copied,
-                        look.exported,
-                        look.csvTitle,
-                        look.inSight));
+        return look(new Look<>(cells, look.width, look.shown, look.csvTitle, look.inSight));
     }
 
     /// Returns a copy that is hidden until the user shows it.
     public Column<R> hidden() {
-        return look(
-                new Look<>(
-                        look.cells,
-                        look.width,
-                        false,
-                        look.copied,
-                        look.exported,
-                        look.csvTitle,
-                        look.inSight));
-    }
-
-    /// Returns a copy that is exported even while it is hidden, because scripts expect it.
-    public Column<R> copied() {
-        return look(
-                new Look<>(
-                        look.cells,
-                        look.width,
-                        look.shown,
-                        true,
-                        look.exported,
-                        look.csvTitle,
-                        look.inSight));
-    }
-
-    /// Returns a copy that keeps an earlier title in copies and files, because scripts read it.
-    public Column<R> exportedAs(String earlier) {
-        return look(
-                new Look<>(
-                        look.cells,
-                        look.width,
-                        look.shown,
-                        look.copied,
-                        earlier,
-                        earlier,
-                        look.inSight));
+        return look(new Look<>(look.cells, look.width, false, look.csvTitle, look.inSight));
     }
 
     /// Returns a copy with another title in CSV, for a value that doesn't fit the shown title.
     public Column<R> inCsvAs(String csvTitle) {
-        return look(
-                new Look<>(
-                        look.cells,
-                        look.width,
-                        look.shown,
-                        look.copied,
-                        look.exported,
-                        csvTitle,
-                        look.inSight));
+        return look(new Look<>(look.cells, look.width, look.shown, csvTitle, look.inSight));
     }
 
     /// Returns a copy that sorts by another value than its text.
@@ -227,14 +166,7 @@ public record Column<R>(
 
     /// Returns a copy that keeps its width, but is narrow while no row has a text. Otherwise the table keeps it in sight.
     public Column<R> inSightUnlessEmpty() {
-        return look(new Look<>(
-                        look.cells,
-                        look.width,
-                        look.shown,
-                        look.copied,
-                        look.exported,
-                        look.csvTitle,
-                        true))
+        return look(new Look<>(look.cells, look.width, look.shown, look.csvTitle, true))
                 .uncut(row -> text.apply(row).isEmpty() ? "" : "-");
     }
 

@@ -39,14 +39,14 @@ public enum ExportFormat {
     <R> String write(List<Column<R>> columns, List<R> rows) {
         return switch (this) {
             case TEXT ->
-                    lines(columns, rows, Column.Look::exported, (c, row) -> c.text().apply(row))
+                    lines(columns, rows, Column::title, (c, row) -> c.text().apply(row))
                             .map(ExportFormat::tabbed)
                             .collect(Collectors.joining());
             case CSV ->
                     lines(
                                     columns,
                                     rows,
-                                    Column.Look::csvTitle,
+                                    c -> c.look().csvTitle(),
                                     (c, row) -> Objects.toString(c.value().apply(row), ""))
                             .map(CsvField::line)
                             .collect(Collectors.joining());
@@ -63,10 +63,10 @@ public enum ExportFormat {
     private static <R> Stream<List<String>> lines(
             List<Column<R>> columns,
             List<R> rows,
-            Function<Column.Look<R>, String> title,
+            Function<Column<R>, String> title,
             BiFunction<Column<R>, R, String> value) {
         return Stream.concat(
-                Stream.of(columns.stream().map(c -> title.apply(c.look())).toList()),
+                Stream.of(columns.stream().map(title).toList()),
                 rows.stream().map(r -> columns.stream().map(c -> value.apply(c, r)).toList()));
     }
 

@@ -90,7 +90,8 @@ class NodesModelTest {
         assertEquals("reachable", row("bao-3").seen().word(), "nobody has read since");
         snapshots.publish(SampleCluster.full().withNodes(SampleNodes.silentUntil(now)));
         assertEquals("late heartbeat", row("bao-3").seen().word());
-        assertEquals("late echo", model.table().data().column("seen").value().apply(row("bao-3")));
+        assertEquals(
+                "late heartbeat", model.table().data().column("seen").value().apply(row("bao-3")));
     }
 
     @Test

@@ -104,11 +104,9 @@ class JourneyTest {
         until(() -> !model.services().notifications().textProperty().get().isEmpty());
         String[] copied = new String[1];
         robot.interact(() -> copied[0] = Clipboard.getSystemClipboard().getString());
+        assertTrue(copied[0].startsWith("Path\tPlugin\tRunning\tAfter reload\tState\n"), copied[0]);
         assertTrue(
-                copied[0].startsWith("Path\tPlugin\tRunning\tAfter reload\tState\tAccessor\n"),
-                copied[0]);
-        assertTrue(
-                copied[0].contains("auth/corp/\tcorp-sso\tv0.9.1\tv0.9.2\tneeds reload\t"),
+                copied[0].contains("auth/corp/\tcorp-sso\tv0.9.1\tv0.9.2\tneeds reload\n"),
                 copied[0]);
         assertEquals(4, copied[0].lines().count());
     }

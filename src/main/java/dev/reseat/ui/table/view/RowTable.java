@@ -4,6 +4,7 @@ import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.DetailsHistory;
 import dev.reseat.ui.state.DetailsTarget;
 import dev.reseat.ui.table.Column;
+import dev.reseat.ui.table.ColumnLayout;
 import dev.reseat.ui.table.Row;
 import dev.reseat.ui.table.RowCheckboxes;
 import dev.reseat.ui.table.TableCells;
@@ -236,7 +237,7 @@ public final class RowTable<R extends Row> extends TableView<R> {
     /// Returns the columns for copies and files.
     List<Column<R>> copiedColumns() {
         return model.columns().columnsProperty().get().stream()
-                .filter(layout -> layout.shown() || data.column(layout.id()).look().copied())
+                .filter(ColumnLayout::shown)
                 .map(layout -> data.column(layout.id()))
                 .toList();
     }
