@@ -66,8 +66,10 @@ record ChangeLine(Icon icon, String title, String what, String time, Subject of)
 
     static String what(Change c) {
         Subject.Kind kind = c.subject().kind();
-        if (c.back()) {
-            return Messages.text("changes.back", c.after());
+        // Arguments have no value that could be named.
+        if (c.back() && c.aspect() != Aspect.ARGUMENTS) {
+            return Messages.text(
+                    c.after().isEmpty() ? "changes.cameAndWent" : "changes.back", c.after());
         }
         if (c.aspect() == Aspect.PRESENCE && c.after().isEmpty()) {
             return Messages.text(kind.went, c.before());

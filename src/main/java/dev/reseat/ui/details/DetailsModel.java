@@ -15,6 +15,7 @@ import dev.reseat.ui.state.Selection;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.NodeNames;
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
@@ -222,11 +223,12 @@ public final class DetailsModel implements DetailsActions {
 
     List<Card> cards() {
         Panel panel = panel();
+        Namespace here = connection.get().map(c -> c.cluster().namespace()).orElse(Namespace.ROOT);
         return shown.get().stream()
                 .flatMap(s ->
                         Stream.concat(
                                 s.content().cards(panel).stream(),
-                                Stream.of(history.get().card(panel))))
+                                Stream.of(history.get().card(panel, here))))
                 .filter(c -> !c.empty())
                 .toList();
     }

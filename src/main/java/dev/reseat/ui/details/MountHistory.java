@@ -16,6 +16,7 @@ import dev.reseat.ui.state.PastBadges;
 import dev.reseat.ui.state.UiServices;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Site;
 import java.util.List;
@@ -50,7 +51,9 @@ final class MountHistory extends BackgroundQuery<MountHistory.Result> {
         }
 
         /// Returns an empty card if the cluster doesn't name the item, because then the journal can't be searched for it.
-        Card card(Panel panel) {
+        ///
+        /// @param here the window's namespace. The runs of a plugin or node are those of all namespaces.
+        Card card(Panel panel, Namespace here) {
             Card card = Card.section("details-past", Messages.text("details.past"));
             if (what.isEmpty()) {
                 return card;
@@ -59,17 +62,25 @@ final class MountHistory extends BackgroundQuery<MountHistory.Result> {
                 String none = Messages.text(read ? "details.past.none" : "past.reading");
                 return card.with(TextLine.muted(trouble.isEmpty() ? none : trouble));
             }
-            return card.with(panel.some("details-past-more", runs, 4, run -> row(panel, run)));
+            return card.with(
+                    panel.some("details-past-more", runs, 4, run -> row(panel, run, here)));
         }
 
-        private Fact row(Panel panel, Journal.Summary run) {
+        private static String subject(Journal.Summary run, Namespace here) {
+            Namespace there = run.where().namespace();
+            return there.equals(here)
+                    ? run.what()
+                    : Messages.text("details.past.in", run.what(), there.label());
+        }
+
+        private Fact row(Panel panel, Journal.Summary run, Namespace here) {
             BadgeText badge = badges.of(run);
             String id = run.run().value();
             String when = panel.date(run.begunAt());
             String said =
                     what.filter(MountHistory::ofMount).isPresent()
                             ? badge.word()
-                            : badge.word() + " · " + run.what();
+                            : badge.word() + " · " + subject(run, here);
             return Fact.state("details-run-" + id, when, badge.tone(), said, badge.why())
                     .inWords()
                     .with(

@@ -267,6 +267,14 @@ class ChangesModelTest {
                 Set.copyOf(lines()));
     }
 
+    @Test
+    void whatCameAndWentNamesNoValue() {
+        ClusterSnapshot without = withAuths(mounts -> mounts.subList(1, mounts.size()));
+        show(without, SampleCluster.full(), without);
+        assertEquals(1, lines().size());
+        assertTrue(lines().getFirst().endsWith(": appeared, and is gone again"), lines()::toString);
+    }
+
     private static ClusterSnapshot kvRunning(PluginBuild build) {
         ClusterSnapshot full = SampleCluster.full();
         return full.withSecrets(

@@ -10,6 +10,7 @@ import dev.reseat.fakes.SampleCluster;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.TouchedItem;
+import dev.reseat.ui.kit.card.Fact;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.Site;
 import dev.reseat.vault.plugins.MountPath;
@@ -17,6 +18,7 @@ import dev.reseat.vault.plugins.PluginType;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /// Past reloads in the details, and when the journal is read.
@@ -44,6 +46,24 @@ class MountHistoryTest extends DetailsSetup {
                 model.history.property().get().trouble());
         opening.close();
         assertFalse(model.history.property().get().read());
+    }
+
+    @Test
+    void aRunOfAnotherNamespaceNamesIt() {
+        for (Namespace in : List.of(new Namespace("team-payments"), Namespace.ROOT)) {
+            Journal.Where where =
+                    new Journal.Where("prod", SampleCluster.ADDRESS.value(), in, null);
+            past.run(1, where, "auth/corp/", "verified", "");
+        }
+        connect();
+        snapshots.publish(SampleCluster.full());
+        opening.open(CORP_SSO);
+
+        assertEquals(
+                Set.of("verified · auth/corp/", "verified · auth/corp/ (namespace root)"),
+                model.cards().getLast().facts().stream()
+                        .map(Fact::value)
+                        .collect(Collectors.toSet()));
     }
 
     @Test

@@ -31,9 +31,8 @@ public record RunBadge(CellStatus standing, BadgeText badge) {
         return standing == CellStatus.RELOADING;
     }
 
+    /// Gives the reason a line of its own, because it may begin with a node or mount.
     public String sentence() {
-        return badge.why().isEmpty()
-                ? badge.word()
-                : Messages.text("board.stage.why", badge.word(), badge.why());
+        return (badge.word() + "\n" + badge.why()).strip();
     }
 }

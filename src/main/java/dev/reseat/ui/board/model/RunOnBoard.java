@@ -173,7 +173,13 @@ record RunOnBoard(RunView view, RunRows rows) {
         }
         int node = worst.getAsInt();
         BadgeText cell = CellBadge.of(run(), mount, node);
-        String name = run().nodes().get(node).name();
+        boolean alike =
+                nodes > 1
+                        && IntStream.range(0, nodes)
+                                .allMatch(n ->
+                                        CellBadge.of(run(), mount, n).why().equals(cell.why()));
+        String name =
+                alike ? Messages.text("board.stage.allNodes") : run().nodes().get(node).name();
         String word =
                 cells.count(standing) == nodes ? cell.word() : CellBadge.ofMount(run(), mount);
         String why = Messages.text("board.stage.why", name, cell.why());

@@ -88,6 +88,23 @@ class RunOnBoardTest {
     }
 
     @Test
+    void aTooltipNamesNoSingleNodeForWhatAllShare() {
+        begin(Plans.sameBinary(Example.BAO_2_7, ReloadScope.GLOBAL, Pace.TOGETHER, 1));
+        runs.sent(0).done(0);
+        for (int n = 0; n < 3; n++) {
+            runs.seen(0, n, Plans.OLD);
+        }
+
+        List<String> mount = staged().mount(0).sentence().lines().toList();
+        List<String> node = staged().node(1).orElseThrow().sentence().lines().toList();
+
+        assertEquals(mount(0).word(), mount.getFirst());
+        assertTrue(mount.getLast().startsWith("All nodes: same binary"), mount::toString);
+        assertEquals(node(1).word(), node.getFirst());
+        assertTrue(node.getLast().startsWith("docs-0/: same binary"), node::toString);
+    }
+
+    @Test
     void beforeItsStepAMountWaitsAndSoDoTheNodes() {
         begin(Pace.TOGETHER, 1);
         assertEquals("waiting", mount(0).word());
@@ -143,6 +160,7 @@ class RunOnBoardTest {
         assertEquals("down on " + name(2), mount(0).word());
         assertEquals(Tone.DANGER, mount(0).tone());
         assertTrue(mount(0).why().contains("backend is nil"), mount(0)::why);
+        assertTrue(mount(0).why().startsWith(name(2) + ": "), mount(0)::why);
         assertTrue(mount(0).why().contains("2 of 3 nodes done"), mount(0)::why);
         assertEquals("1 down", node(2).word());
         assertTrue(node(2).why().contains("docs-0/"), node(2)::why);
