@@ -34,6 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// `944cb17b` has the cure for a file's mode in a pod, and a connection's failed move.
 /// `9167b4d8` has the copy loop that keeps good files, and a connection that is down after its engine's reload.
 /// `73dd1e07` has a failed move of connections without a cure, and the earlier words about resets and `sudo`.
+/// `c6ac3dab` has a restart with a ticket, a registration, a good move, and one that fails on a standby.
 class ReportsOfReleasesTest {
     private static final Path STORED = Path.of("src/test/resources/stored");
     private static final Pattern IN_UTC = Pattern.compile("[0-9-]{10} [0-9:]{8} \\+00:00");
@@ -83,7 +84,10 @@ class ReportsOfReleasesTest {
         "9167b4d8, json, 5",
         "73dd1e07, md, 4",
         "73dd1e07, csv, 4",
-        "73dd1e07, json, 4"
+        "73dd1e07, json, 4",
+        "c6ac3dab, md, 4",
+        "c6ac3dab, csv, 4",
+        "c6ac3dab, json, 4"
     })
     void reportsOfOldRunsKeepTheirFacts(String commit, String extension, int count)
             throws IOException {

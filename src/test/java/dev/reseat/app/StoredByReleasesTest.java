@@ -239,7 +239,8 @@ class StoredByReleasesTest {
         "c6c36397, 127.0.62.11, f98bcb82-39e5-24ff-932b-dca74a7863fd",
         "944cb17b, 127.0.63.11, c84db042-f1a4-7b38-bf77-f743fac60828",
         "9167b4d8, 127.0.52.11, 6a0c20fb-81e3-170f-0fb2-ddde2e38aa9f",
-        "73dd1e07, 127.0.72.11, a7ac1d9f-199c-629a-77c9-93676423b815"
+        "73dd1e07, 127.0.72.11, a7ac1d9f-199c-629a-77c9-93676423b815",
+        "c6ac3dab, 127.0.16.11, d85f1732-1383-a09f-eae2-59d7d1e72fba"
     })
     void connectionsOfRealServersKeepTheirClusterIds(String commit, String last, String ids) {
         assertEquals(
@@ -413,6 +414,7 @@ class StoredByReleasesTest {
     /// Those of `944cb17b` have a connection's failed move without a cure, and a failure in Kubernetes. None was killed.
     /// Those of `9167b4d8` have copy loops, a connection's failed move, and an engine's reload that takes one down. None was killed.
     /// Those of `73dd1e07` have an engine's reload without a reset, a move that stops at a database, and a refused registration.
+    /// Those of `c6ac3dab` have a restart with a ticket, a registration, and two moves whose choice is stored as `move`.
     /// Each release has itself ended all killed runs but the last.
     @ParameterizedTest
     @CsvSource({
@@ -428,7 +430,8 @@ class StoredByReleasesTest {
         "c6c36397, 5, none",
         "944cb17b, 5, none",
         "9167b4d8, 5, none",
-        "73dd1e07, 4, none"
+        "73dd1e07, 4, none",
+        "c6ac3dab, 4, none"
     })
     void runsReadAsTheyDid(String commit, int count, String killed) throws IOException {
         CommandUser user = new CommandUser(written(commit).state());
@@ -538,6 +541,8 @@ class StoredByReleasesTest {
     /// `9167b4d8`: On Vault, `billing/` couldn't initialize, and a connection of `reports/` is down. One of `orders/` has kept its version.
     ///
     /// `73dd1e07`: On Vault, `billing/` couldn't initialize.
+    ///
+    /// `c6ac3dab`: On OpenBao, `crm/` is down on a standby.
     @ParameterizedTest
     @CsvSource({
         "edd6dc3c, openbao, 6",
@@ -559,7 +564,8 @@ class StoredByReleasesTest {
         "c6c36397, vault, 1",
         "944cb17b, vault, 1",
         "9167b4d8, vault, 2",
-        "73dd1e07, vault, 1"
+        "73dd1e07, vault, 1",
+        "c6ac3dab, openbao, 1"
     })
     void failuresThatStoodStillStand(String commit, String server, int count) throws IOException {
         JsonNode status = status(commit, server);
@@ -591,7 +597,8 @@ class StoredByReleasesTest {
         "c6c36397, vault",
         "944cb17b, vault",
         "9167b4d8, vault",
-        "73dd1e07, vault"
+        "73dd1e07, vault",
+        "c6ac3dab, openbao"
     })
     void failuresThatStoodAreNotesAfterALateUpgrade(String commit, String server)
             throws IOException {
