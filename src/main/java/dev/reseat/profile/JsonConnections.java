@@ -17,11 +17,11 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// Exports and imports connections in the format of `connections.json`: a list, because colleagues with older versions import it.
+/// Exports and imports connections in the format of `connections.json`.
 public final class JsonConnections implements ConnectionFiles {
     private static final String READ_ONLY = "readOnly";
 
-    /// Holds the address of a connection with a tunnel. Releases without tunnels find no address, so they can't dial it directly.
+    /// The name under which files up to 0.9.8 have the address of a connection with a tunnel.
     private static final String TUNNELED = "addressInTunnel";
 
     /// Each one is a card in every window. More would freeze the windows for seconds.
@@ -37,9 +37,6 @@ public final class JsonConnections implements ConnectionFiles {
 
     static Map<String, Object> fields(SavedConnection connection, JsonFields unknown) {
         Map<String, String> texts = connection.texts();
-        if (!connection.route().direct() && texts.remove("address") != null) {
-            texts.put(TUNNELED, connection.address());
-        }
         unknown.texts().forEach(texts::putIfAbsent);
         return unknown.with(texts);
     }
@@ -93,7 +90,7 @@ public final class JsonConnections implements ConnectionFiles {
         return names;
     }
 
-    /// Leaves out the cluster's identity. A file must not vouch for a cluster, and earlier releases don't know these fields.
+    /// Leaves out the cluster's identity, because a file must not vouch for a cluster.
     private static SavedConnection shared(SavedConnection connection) {
         return connection.knowing(ClusterIdentity.UNKNOWN);
     }

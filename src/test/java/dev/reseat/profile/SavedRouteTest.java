@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,32 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Connections with a tunnel in files, which earlier releases read too.
+/// Connections with a tunnel in files.
 class SavedRouteTest {
-    /// All fields that releases without tunnels know.
-    private static final Set<String> EARLIER =
-            Set.of(
-                    "format",
-                    "name",
-                    "address",
-                    "namespace",
-                    "ca",
-                    "clientCertificate",
-                    "clientKey",
-                    "serverName",
-                    "pinned",
-                    "environment",
-                    "method",
-                    "mount",
-                    "user",
-                    "readOnly",
-                    "keepSecret",
-                    "otherAddresses",
-                    "proxy",
-                    "note",
-                    "signInNamespace",
-                    "headers");
-
     private final JsonConnections files = new JsonConnections();
 
     @TempDir Path folder;
@@ -74,7 +49,7 @@ class SavedRouteTest {
     }
 
     private static SavedConnection through(String way) {
-        return through(way, "name", "by " + way);
+        return through(way, "name", "by-" + way);
     }
 
     private List<SavedConnection> imported(byte[] content) throws IOException {
@@ -83,18 +58,39 @@ class SavedRouteTest {
     }
 
     @Test
-    void anExportWithoutATunnelHasOnlyFieldsThatEarlierReleasesKnow() {
+    void anExportHasNoFieldsOfAnotherWay() {
         JsonNode entry = JsonMapper.shared().readTree(files.content(List.of(through("")))).get(0);
 
         assertEquals(
                 List.of(),
-                entry.propertyNames().stream().filter(name -> !EARLIER.contains(name)).toList());
-        assertEquals("https://127.0.0.1:8200", entry.path("address").asString());
+                entry.propertyNames().stream()
+                        .filter(name -> name.matches("(kubernetes|ssh|known).*"))
+                        .toList());
+    }
+
+    @Test
+    void anAddressInTunnelIsReadAndSavedAsTheAddress() throws IOException {
+        Path stored =
+                Files.writeString(
+                        folder.resolve("connections.json"),
+                        """
+                        [{"name": "EU", "reachedThrough": "ssh", "sshBastion": "jump", "addressInTunnel": "https://bao-0:8200"}]
+                        """);
+        ConnectionsFile file = ConnectionsFile.read(stored, trouble -> fail(trouble));
+        assertEquals("https://bao-0:8200", file.connections().getFirst().address());
+        assertEquals(file.connections(), imported(Files.readAllBytes(stored)));
+
+        assertEquals("", file.write(file.connections()));
+
+        assertFalse(Files.readString(stored).contains("addressInTunnel"));
+        assertEquals(
+                file.connections(),
+                ConnectionsFile.read(stored, trouble -> fail(trouble)).connections());
     }
 
     @ParameterizedTest
-    @CsvSource({"kubernetes", "ssh"})
-    void earlierReleasesFindNoAddressToDialDirectly(String way) throws IOException {
+    @CsvSource({"kubernetes", "ssh", "''"})
+    void eachWayKeepsItsAddressInTheSameField(String way) throws IOException {
         Path stored = folder.resolve("connections.json");
         assertEquals(
                 "",
@@ -103,7 +99,9 @@ class SavedRouteTest {
         byte[] exported = files.content(List.of(through(way)));
 
         for (byte[] content : List.of(Files.readAllBytes(stored), exported)) {
-            assertFalse(JsonMapper.shared().readTree(content).get(0).has("address"));
+            assertEquals(
+                    through(way).address(),
+                    JsonMapper.shared().readTree(content).at("/0/address").asString());
         }
         assertEquals(
                 List.of(through(way)),
