@@ -123,7 +123,8 @@ public final class Options {
                             .formatted(badDay, String.join(", ", new BadDays())));
         }
         try {
-            tourPaths();
+            // Lists and empty names are checked against the server's mounts.
+            tourMounts.stream().filter(p -> !p.isEmpty()).forEach(MountPath::secret);
         } catch (IllegalArgumentException e) {
             return Optional.of("--tour-mount names no mount: " + e.getMessage());
         }
@@ -137,15 +138,8 @@ public final class Options {
         return StreamSupport.stream(ids.spliterator(), false).anyMatch(id::equals);
     }
 
-    /// The mounts that a tour of a real server may reload.
-    ///
-    /// @throws IllegalArgumentException if one is no valid mount path
-    List<MountPath> tourPaths() {
-        return tourMounts.stream().map(p -> new MountPath(p.endsWith("/") ? p : p + "/")).toList();
-    }
-
     /// Describes the tour that these options ask for.
     TourRequest tourInto(Path folder) {
-        return new TourRequest(tourServer, tourPaths(), practice, badDay, folder);
+        return new TourRequest(tourServer, tourMounts, practice, badDay, folder);
     }
 }

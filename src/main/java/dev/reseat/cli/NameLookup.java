@@ -1,12 +1,12 @@
 package dev.reseat.cli;
 
 import dev.reseat.reload.ReloadTarget.OfPlugin;
-import dev.reseat.text.Blanks;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.MountNames;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginType;
@@ -15,52 +15,32 @@ import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.Node;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Finds what the user has named in a cluster. A name counts as wrong only if its list could be read. Pure.
 record NameLookup(Assessment now) {
-    private static final Pattern COMMA = Pattern.compile("\\s*,\\s*");
-
     List<MountPath> mounts(List<String> typed) throws CommandFailure {
-        Map<String, MountPath> all = new LinkedHashMap<>();
-        now.mounts().forEach(a -> all.put(a.mount().path().value(), a.mount().path()));
-        Set<MountPath> found = new TreeSet<>();
-        for (String text : typed) {
-            // A path can have a comma too.
-            boolean list = text.matches("(?s).*[^,\\s].*") && mount(text, all).isEmpty();
-            for (String name : list ? COMMA.splitAsStream(text).toList() : List.of(text)) {
-                found.add(
-                        mount(name, all)
-                                .orElseThrow(() ->
-                                        CommandFailure.unknown("mount", path(name), all.keySet())));
-            }
+        List<MountPath> all = now.mounts().stream().map(a -> a.mount().path()).toList();
+        MountNames.Found found;
+        try {
+            found = MountNames.read(typed, all);
+        } catch (MountNames.UnclearException e) {
+            throw new CommandFailure(
+                    CommandFailure.Code.UNKNOWN_NAME, "--mount: " + e.getMessage());
         }
-        return List.copyOf(found);
-    }
-
-    private Optional<MountPath> mount(String name, Map<String, MountPath> all)
-            throws CommandFailure {
-        String path = path(name);
-        Optional<MountPath> mount = MountPath.find(name, all);
-        if (mount.isEmpty()) {
+        if (!found.unknown().isEmpty()) {
+            String path = found.unknown().getFirst();
             need(
                     "the mount " + path,
                     path.startsWith("auth/") ? now.snapshot().auths() : now.snapshot().secrets());
+            throw CommandFailure.unknown(
+                    "mount", path, all.stream().map(MountPath::value).toList());
         }
-        return mount;
-    }
-
-    private static String path(String typed) {
-        String name = Blanks.strip(typed);
-        return name.endsWith("/") ? name : name + "/";
+        return found.mounts().stream().sorted().toList();
     }
 
     /// Prefers a plugin that is mounted, because builtins of several types share names.

@@ -50,7 +50,7 @@ final class ReloadCommand extends Subcommand {
             order = 2,
             paramLabel = "PATH",
             description =
-                    "Reload a mount, such as billing/ or auth/corp/. Repeat for more, or separate them by commas.")
+                    "Reload a mount, such as billing/ or auth/corp/. Repeat for more, or separate them by commas or line ends.")
     List<String> mounts = new ArrayList<>();
 
     @Option(

@@ -18,6 +18,7 @@ import dev.reseat.ui.state.RunView;
 import dev.reseat.ui.text.Notice;
 import dev.reseat.ui.window.Screen;
 import dev.reseat.ui.window.WindowModel;
+import dev.reseat.vault.plugins.MountNames;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.OfferedSettings;
 import dev.reseat.vault.snapshot.Assessment;
@@ -27,9 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -252,8 +251,20 @@ public final class Tour {
     }
 
     private int reloadWhatWasAsked() throws Stuck, IOException {
-        List<MountPath> paths =
-                request.realServer() ? resolve(request.mounts(), assessment()) : needingReload();
+        MountNames.Found found;
+        try {
+            found =
+                    request.realServer()
+                            ? MountNames.read(request.mounts(), pathsOf(assessment()))
+                            : new MountNames.Found(needingReload(), List.of());
+        } catch (MountNames.UnclearException e) {
+            return unsent(Verdict.Word.REFUSED, "--tour-mount: " + e.getMessage(), ExitCode.USAGE);
+        }
+        if (!found.unknown().isEmpty()) {
+            return unsent(
+                    Verdict.Word.REFUSED, unknown(found.unknown(), assessment()), ExitCode.USAGE);
+        }
+        List<MountPath> paths = found.mounts();
         if (paths.isEmpty()) {
             return unsent(
                     Verdict.Word.NOTHING_MATCHED,
@@ -261,10 +272,6 @@ public final class Tour {
                             ? "Nothing is reloaded on a real server without --tour-mount."
                             : "Nothing needs a reload.",
                     ExitCode.DONE);
-        }
-        Optional<String> unknown = unknown(paths, assessment());
-        if (unknown.isPresent()) {
-            return unsent(Verdict.Word.REFUSED, unknown.get(), ExitCode.USAGE);
         }
         if (!request.realServer()) {
             // The repair that follows shows the usual scope.
@@ -307,31 +314,23 @@ public final class Tour {
                 .orElse(List.of());
     }
 
-    /// Finds the mounts that the user has named. A path that matches none stays as typed.
-    static List<MountPath> resolve(List<MountPath> typed, Assessment seen) {
-        Map<String, MountPath> all = new HashMap<>();
-        seen.mounts().forEach(a -> all.put(a.mount().path().value(), a.mount().path()));
-        return typed.stream().map(p -> MountPath.find(p.value(), all).orElse(p)).toList();
+    private static List<MountPath> pathsOf(Assessment seen) {
+        return seen.mounts().stream().map(a -> a.mount().path()).toList();
     }
 
     /// Names mounts that don't exist, and some that do.
-    static Optional<String> unknown(List<MountPath> paths, Assessment seen) {
-        String missing = listed(paths.stream().filter(p -> seen.mount(p).isEmpty()).toList());
-        if (missing.isEmpty()) {
-            return Optional.empty();
-        }
-        List<MountPath> there = seen.mounts().stream().map(a -> a.mount().path()).toList();
+    static String unknown(List<String> missing, Assessment seen) {
+        List<MountPath> there = pathsOf(seen);
         int more = there.size() - NAMED;
         String others =
                 "This token can see %s%s."
                         .formatted(
                                 listed(there.stream().limit(NAMED).toList()),
                                 more > 0 ? " and " + more + " more" : "");
-        return Optional.of(
-                "Found no mount %s, so nothing was reloaded. %s"
-                        .formatted(
-                                missing,
-                                there.isEmpty() ? Notice.noMounts(seen.snapshot()) : others));
+        return "Found no mount %s, so nothing was reloaded. %s"
+                .formatted(
+                        String.join(", ", missing),
+                        there.isEmpty() ? Notice.noMounts(seen.snapshot()) : others);
     }
 
     private static String listed(List<MountPath> paths) {

@@ -123,6 +123,17 @@ class UnattendedReloadTest {
     }
 
     @Test
+    void anEmptyNameBesideAGoodOneReloadsNothing() throws Exception {
+        try (PracticeCluster server =
+                PracticeCluster.start(SimulatedServer.OPENBAO_2_7_2, BadDay.ALL_WELL)) {
+            options.tourMounts.add("\r");
+
+            assertEquals(ExitCode.USAGE, tourOf(server), this::all);
+            assertTrue(all().contains("--tour-mount: A name is empty"), this::all);
+        }
+    }
+
+    @Test
     void productionIsLeftToTheCommand() throws Exception {
         try (PracticeCluster server =
                 PracticeCluster.start(SimulatedServer.OPENBAO_2_7_2, BadDay.ALL_WELL)) {

@@ -108,7 +108,10 @@ class CommandErrorsTest {
             assertEquals(List.of("b,c/"), mounts(user, "b,c\r"));
             assertEquals(List.of("b /"), mounts(user, "b "));
             assertEquals(List.of("b /"), mounts(user, "b \r"));
-            assertEquals(List.of("a/", "b/"), mounts(user, "b , a"));
+            assertEquals(List.of("a/", "b/"), mounts(user, "b/ , a"));
+            assertEquals(List.of("a/", "b/"), mounts(user, "b\ra\r"));
+            user.run(List.of("reload", "--mount", "b , a")).ends(2).says("differ only by blanks");
+            user.run(List.of("reload", "--mount", "")).ends(2).says("A name is empty");
             user.json("reload --mount d/\r").refused(2, "UNKNOWN_NAME").says("no mount d/.");
             user.json("reload --mount \r").refused(2, "UNKNOWN_NAME");
         }

@@ -13,11 +13,9 @@ import dev.reseat.reload.state.Progress;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.Mount;
-import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class TourLinesTest {
@@ -48,23 +46,13 @@ class TourLinesTest {
     }
 
     @Test
-    void trailingWhitespaceOfAMountIsIgnored() {
-        assertEquals(
-                List.of(MountPath.auth("corp"), MountPath.auth("nowhere")),
-                Tour.resolve(
-                        List.of(MountPath.auth("corp/\r"), MountPath.auth("nowhere")),
-                        Assessment.of(SampleCluster.full())));
-    }
-
-    @Test
     void aTokenThatSeesNoMountsIsToldSo() {
         Part<List<Mount>> none =
                 new Part.Partial<>(List.of(), SampleCluster.READ, SampleCluster.GONE);
         assertEquals(
-                Optional.of(
-                        "Found no mount auth/corp/, so nothing was reloaded. This token can’t read any mounts."),
+                "Found no mount auth/corp/, so nothing was reloaded. This token can’t read any mounts.",
                 Tour.unknown(
-                        List.of(MountPath.auth("corp")),
+                        List.of("auth/corp/"),
                         Assessment.of(SampleCluster.full().withSecrets(none).withAuths(none))));
     }
 }

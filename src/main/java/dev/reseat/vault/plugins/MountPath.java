@@ -1,9 +1,5 @@
 package dev.reseat.vault.plugins;
 
-import dev.reseat.text.Blanks;
-import dev.reseat.text.HiddenCharacters;
-import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Path of a mount in its namespace, spelled as a reload expects it. It ends in a slash, and auth methods start with
@@ -38,31 +34,7 @@ public record MountPath(String value) implements Comparable<MountPath> {
         return new MountPath(AUTH + slashed(key));
     }
 
-    /// Finds the mount that a user has named. Drops blanks at its ends, such as a carriage return, only until a mount matches.
-    ///
-    /// @param all the known paths by their values
-    public static Optional<MountPath> find(String typed, Map<String, MountPath> all) {
-        Optional<MountPath> found = findIgnoringEnd(typed, all);
-        int leading = typed.indexOf(Blanks.strip(typed));
-        for (int start = 1; found.isEmpty() && start <= leading; start++) {
-            found = findIgnoringEnd(typed.substring(start), all);
-        }
-        return found;
-    }
-
-    private static Optional<MountPath> findIgnoringEnd(String typed, Map<String, MountPath> all) {
-        String path = slashed(typed);
-        while (true) {
-            MountPath found = all.getOrDefault(path, all.get(HiddenCharacters.inName(path)));
-            int last = path.length() - 2;
-            if (found != null || last < 0 || !Blanks.is(path.charAt(last))) {
-                return Optional.ofNullable(found);
-            }
-            path = slashed(path.substring(0, last));
-        }
-    }
-
-    private static String slashed(String key) {
+    static String slashed(String key) {
         return key.endsWith("/") ? key : key + "/";
     }
 
