@@ -23,6 +23,7 @@ import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.EventText;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.Verdicts;
 import dev.reseat.ui.board.Boards;
 import dev.reseat.ui.board.content.Element;
 import dev.reseat.ui.board.model.BoardColumn;
@@ -157,7 +158,7 @@ class EveryRunOnScreenTest {
                 "The engine responds. Reseat hasn’t checked its connections yet.",
                 view.cell(0, 0).why());
         assertEquals(
-                "reloading: 0 of 1 mounts done.",
+                "reloading\n0 of 1 mounts done.",
                 window.board.runBadge(window.element("bao-0")).orElseThrow().sentence());
         assertEquals("0 of 1 done", RunCount.progress(view.run()));
         assertEquals("Reloading on bao-0", RunSummary.place(view.run()));
@@ -452,6 +453,12 @@ class EveryRunOnScreenTest {
             String verdict = verdictInReport(ended, events);
             events.addAll(played.check(ended));
             ReloadRun run = ReloadRun.of(ended.plan(), events);
+            // A check can't change the stored verdict, so judge the cells again.
+            Verdict judged = Verdicts.of(run.atVerdict());
+            holds(
+                    "the cells at the run's end give its verdict",
+                    judged.equals(ended.verdict().orElseThrow()),
+                    judged + " after " + ended.verdict());
             holds(
                     "the report keeps its verdict",
                     verdictInReport(run, events).equals(verdict),
