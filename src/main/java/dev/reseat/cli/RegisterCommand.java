@@ -163,7 +163,7 @@ final class RegisterCommand extends Subcommand {
         Optional<DeclaredVersion> declaration = rules.declaration(form);
         if (declaration.isPresent()) {
             form.inheritance().lines().forEach(out::say);
-            rules.followers(form).ifPresent(out::note);
+            rules.followers(form).forEach(check -> out.note(check.text()));
             return declare(declaration.get(), found, steps, out);
         }
         String erase = HistoryCheck.Code.VARIABLES_DROPPED.name();

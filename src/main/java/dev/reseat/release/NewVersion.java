@@ -1,5 +1,6 @@
 package dev.reseat.release;
 
+import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadScope;
@@ -77,8 +78,8 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
                 keeps ? entry.asUnchanged() : entry, ReloadScope.LOCAL, Pace.CAREFUL);
     }
 
-    /// Names the mounts that start a form's version as soon as it is in the catalog, as sentences. Empty if there are none.
-    public Optional<String> followers(VersionForm form) {
+    /// Names the mounts that start a form's version as soon as it is in the catalog, and the places that may have more.
+    public List<Check> followers(VersionForm form) {
         return LatestMounts.following(cluster, type, name, form.listedVersion());
     }
 

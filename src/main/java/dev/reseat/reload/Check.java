@@ -236,7 +236,7 @@ public record Check(
         REPLACES_BUILTIN,
         ALREADY_REGISTERED,
         REPLACES_FILE,
-        /// Mounts that are set to `latest` will start the new version.
+        /// Mounts that are set to `latest` will start the new version. A note if they could only be in other, unread namespaces.
         FOLLOWS_LATEST,
         /// The new version has fewer arguments than the one in use.
         ARGUMENTS_DROPPED,
@@ -245,6 +245,8 @@ public record Check(
         /// Arguments and container of the version in use are unknown.
         LAUNCH_UNREAD,
         VARIABLES_UNREAD,
+        /// Nothing that Reseat has read needs the version that is removed.
+        VERSION_UNUSED,
         VERSION_IN_USE,
         VERSION_PINNED,
         /// Mounts that Reseat hasn't read may be set to the version.

@@ -80,6 +80,7 @@ public final class Session {
     private final StandingFailures failures;
     private final NodeListTrust nodeList;
     private final Registrations registrations;
+    private final EndedWaysBack waysBack;
     private volatile @Nullable Assessment newest;
 
     private final StepAnswers answers;
@@ -123,6 +124,7 @@ public final class Session {
                 new StandingFailures(connection, shared.runs(), shared.clock(), shared.opened());
         this.nodeList = new NodeListTrust(connection.cluster(), shared.clock());
         this.registrations = new Registrations(connection, shared.runs());
+        this.waysBack = new EndedWaysBack(connection, shared.runs());
         this.answers = new StepAnswers(shared.clock());
         shared.runs().connected(connection);
     }
@@ -431,7 +433,8 @@ public final class Session {
                                 connection.cluster().tunnel().orElse(null),
                                 connection.identity().id()));
         return connection.unmarked().isEmpty()
-                ? new TrialRule(now.with(failures.known()), withAgent(plan)).noted()
+                ? new TrialRule(now.with(failures.known()), withAgent(waysBack.noted(plan, now)))
+                        .noted()
                 : stopped(plan, Check.Code.MARKS_UNREAD, connection.unmarked());
     }
 

@@ -37,7 +37,7 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
             registration(entry);
             catalog().ifPresent(c -> new LaunchChecks(assessment, c, found).registration(entry));
             LatestMounts.following(assessment, entry.type(), entry.name(), entry.build().version())
-                    .ifPresent(text -> found.warn(RiskKind.HITS_OTHERS, Code.FOLLOWS_LATEST, text));
+                    .forEach(check -> found.add(RiskKind.HITS_OTHERS, check));
         }
     }
 
@@ -190,15 +190,30 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
                 .allMatch(v -> !v.isEmpty() && Versions.LOWEST_FIRST.compare(v, version) < 0);
     }
 
+    /// @param allRead true if all mounts and connections have been read
+    private void unused(ReloadTarget.CatalogEntry entry, boolean allRead) {
+        boolean pinsRead =
+                catalog()
+                        .filter(c -> c.pinUnread(entry.type(), entry.name()).isEmpty())
+                        .isPresent();
+        if (allRead && pinsRead && assessment.snapshot().external().gaps().isEmpty()) {
+            found.pass(Code.VERSION_UNUSED, "Nothing uses %s.".formatted(entry.label()));
+        } else {
+            found.note(
+                    Code.VERSION_UNUSED,
+                    "Nothing that Reseat could read uses %s.".formatted(entry.label()));
+        }
+    }
+
     private void removal(ReloadTarget.CatalogEntry entry) {
-        for (Check check : new RemovalChecks(assessment, entry).all()) {
-            if (check.level() == Check.Level.STOP) {
-                found.add(check);
-            } else {
-                found.warn(
-                        check.code() == Code.UNNAMED_MOUNTS ? RiskKind.FAILS : RiskKind.HITS_OTHERS,
-                        check);
-            }
+        List<Check> checks = new RemovalChecks(assessment, entry).all();
+        if (checks.stream().noneMatch(c -> c.level() == Check.Level.STOP)) {
+            unused(entry, checks.isEmpty());
+        }
+        for (Check check : checks) {
+            found.add(
+                    check.code() == Code.UNNAMED_MOUNTS ? RiskKind.FAILS : RiskKind.HITS_OTHERS,
+                    check);
         }
     }
 }

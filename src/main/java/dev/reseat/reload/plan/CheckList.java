@@ -52,10 +52,15 @@ final class CheckList {
 
     /// Adds what was found out about the nodes.
     void add(Check check) {
+        add(check.fails() ? RiskKind.FAILS : RiskKind.UNSEEN, check);
+    }
+
+    /// @param risk sorts the check if it is a warning
+    void add(RiskKind risk, Check check) {
         switch (check.level()) {
             case PASS -> passed.add(check);
             case NOTE -> notes.add(check);
-            case WARNING -> warn(check.fails() ? RiskKind.FAILS : RiskKind.UNSEEN, check);
+            case WARNING -> warn(risk, check);
             case STOP -> stops.add(check);
         }
     }

@@ -1,5 +1,6 @@
 package dev.reseat.reload.plan;
 
+import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
@@ -16,7 +17,6 @@ import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.OtherTables;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
 public final class LatestMounts {
     private LatestMounts() {}
 
-    /// Names the mounts that will start a version once it is in the catalog, as sentences. Empty if none is known to.
-    public static Optional<String> following(
+    /// Names the mounts that will start a version once it is in the catalog, and the places that may have more. Other
+    /// namespaces get only a note, because one that is locked or forbidden is there at every registration.
+    public static List<Check> following(
             Assessment now, PluginType type, String name, String version) {
         boolean highest =
                 now.snapshot()
@@ -49,36 +50,43 @@ public final class LatestMounts {
                         .distinct()
                         .toList();
         if (!highest) {
-            return Optional.empty();
+            return List.of();
         }
-        List<String> sentences = new ArrayList<>();
+        List<Check> checks = new ArrayList<>();
         if (!mounts.isEmpty()) {
             boolean one = mounts.size() == 1;
-            sentences.add(
+            String text =
                     "%s %s set to latest, so %s %s at the next reload, restart or change of the active node. Every node needs the file by then."
                             .formatted(
                                     Plurals.some(mounts),
                                     one ? "is" : "are",
                                     one ? "it starts" : "they start",
-                                    version));
+                                    version);
+            checks.add(new Check(Check.Level.WARNING, Code.FOLLOWS_LATEST, text));
         }
         List<String> unread = unread(snapshot, type, name);
         if (!unread.isEmpty()) {
-            sentences.add(
+            String text =
                     "Mounts that are set to latest start %s by themselves, and Reseat hasn’t read all mounts. Unread: %s."
-                            .formatted(version, Plurals.some(unread)));
+                            .formatted(version, Plurals.some(unread));
+            Check.Level level = readHere(snapshot, type) ? Check.Level.NOTE : Check.Level.WARNING;
+            checks.add(new Check(level, Code.FOLLOWS_LATEST, text));
         }
-        return Optional.of(String.join(" ", sentences)).filter(text -> !text.isEmpty());
+        return checks;
     }
 
-    /// Names the namespaces that are known to have unread mounts, if one of those could be set to `latest`.
+    private static boolean readHere(ClusterSnapshot snapshot, PluginType type) {
+        Part<List<Mount>> table = type == PluginType.AUTH ? snapshot.auths() : snapshot.secrets();
+        return table instanceof Part.Known<?>;
+    }
+
+    /// Names the places that may have unread mounts, if one of those could be set to `latest`.
     private static List<String> unread(ClusterSnapshot snapshot, PluginType type, String name) {
         if (!snapshot.traits().takesLatest() || type == PluginType.DATABASE) {
             return List.of();
         }
         List<String> unread = new ArrayList<>();
-        Part<List<Mount>> table = type == PluginType.AUTH ? snapshot.auths() : snapshot.secrets();
-        if (!(table instanceof Part.Known<?>)) {
+        if (!readHere(snapshot, type)) {
             unread.add("this namespace");
         }
         boolean first =
@@ -87,7 +95,7 @@ public final class LatestMounts {
                         .filter(c -> c.versions(type, name).isEmpty())
                         .isPresent();
         if (!first) {
-            unread.addAll(snapshot.external().others().unread(type));
+            unread.addAll(snapshot.unreadElsewhere(type));
         }
         return unread;
     }

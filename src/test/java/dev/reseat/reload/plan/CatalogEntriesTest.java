@@ -18,6 +18,7 @@ import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
+import dev.reseat.reload.Check.Level;
 import dev.reseat.reload.ExpectedBuild;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
@@ -26,6 +27,7 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
 import dev.reseat.reload.Step;
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.EntrySource;
 import dev.reseat.vault.plugins.Mount;
@@ -37,11 +39,14 @@ import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.MissedMoves;
 import dev.reseat.vault.snapshot.MountState;
+import dev.reseat.vault.snapshot.OtherTables;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -193,6 +198,65 @@ class CatalogEntriesTest {
         assertSilent(
                 change(snapshot, registration("docs", Example.build("v0.9.0"))),
                 Code.FOLLOWS_LATEST);
+    }
+
+    private static ClusterSnapshot beside(OtherTables others, ClusterSnapshot snapshot) {
+        return snapshot.withExternal(
+                known(
+                        new ExternalMounts(
+                                List.of(),
+                                List.of(),
+                                Map.of(),
+                                0,
+                                Set.of(),
+                                List.of(),
+                                MissedMoves.NONE,
+                                others)));
+    }
+
+    @Test
+    void aRegistrationNotesEachPlaceWhereLatestIsUnread() {
+        ClusterSnapshot fixed = bao(mount("docs/", "docs", "v1.0.0", OLD), OLD);
+        OtherTables others =
+                new OtherTables(
+                        List.of(),
+                        List.of(new OtherTables.Unread(new Namespace("ops/"), false, "no right")),
+                        List.of("team (locked)", "namespaces after the first 200"));
+
+        ReloadPlan plan = change(beside(others, fixed), registration("docs", NEW));
+
+        assertSays(plan, NOTE, Code.FOLLOWS_LATEST, "ops (no right)", "team (locked)", "first 200");
+        assertTrue(
+                plan.checks().stream()
+                        .noneMatch(c -> c.code() == Code.FOLLOWS_LATEST && c.warns()));
+        assertSilent(
+                change(beside(OtherTables.NONE, fixed), registration("docs", NEW)),
+                Code.FOLLOWS_LATEST);
+        assertSilent(
+                change(beside(others, fixed), registration("first", NEW)), Code.FOLLOWS_LATEST);
+        assertSays(
+                change(beside(others, bao(LATEST, OLD)), registration("docs", NEW)),
+                WARNING,
+                Code.FOLLOWS_LATEST,
+                "lt/");
+    }
+
+    @Test
+    void aRemovalSaysThatNothingUsesTheVersionAsFarAsThatWasRead() {
+        ClusterSnapshot fixed = bao(mount("docs/", "docs", "v1.0.0", OLD), OLD, NEW);
+        OtherTables locked = new OtherTables(List.of(), List.of(), List.of("team (locked)"));
+
+        assertSays(
+                change(beside(OtherTables.NONE, fixed), removal(NEW)),
+                Level.PASS,
+                Code.VERSION_UNUSED,
+                "Nothing uses docs v2.0.0");
+        assertSays(
+                change(beside(locked, fixed), removal(NEW)),
+                NOTE,
+                Code.VERSION_UNUSED,
+                "could read");
+        assertSilent(change(beside(OtherTables.NONE, fixed), removal(OLD)), Code.VERSION_UNUSED);
     }
 
     @Test

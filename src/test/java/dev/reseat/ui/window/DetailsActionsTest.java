@@ -73,6 +73,17 @@ class DetailsActionsTest {
     }
 
     @Test
+    void aRemovalSaysThatNothingUsesTheVersionAndWhatEnds() {
+        Toolkit.run(() -> {
+            SampleWindow window = window(declared(EntrySource.API));
+            window.open(SSO).press("#details-version-2-remove");
+
+            String said = window.laidOut().lookup("#reload-removal").getAccessibleText();
+            assertTrue(said.matches("Nothing .*uses corp-sso v0.9.0.*go back.*"), said);
+        });
+    }
+
+    @Test
     void eachButtonMakesItsPlan() {
         Toolkit.run(() -> {
             SampleWindow window = window();

@@ -2,8 +2,10 @@ package dev.reseat.ui.window;
 
 import static dev.reseat.ui.window.fixtures.SampleWindow.THREE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.reseat.fakes.Example;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.screen.Shown;
 import dev.reseat.ui.state.DetailsTarget;
@@ -12,10 +14,18 @@ import dev.reseat.ui.window.fixtures.Reach;
 import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.ui.window.fixtures.Toolkit;
 import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.EntrySource;
+import dev.reseat.vault.plugins.LaunchSettings;
+import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import javafx.scene.Node;
+import javafx.scene.control.ScrollPane;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +49,40 @@ class LowWindowTest {
             w.model.disconnect();
             assertUsable(w, "#connect-sign-in");
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "420, sso-v0.9.3, v0.9.3, false",
+        "420, sso-again, v0.9.2, true",
+        "1400, sso-again, v0.9.2, false"
+    })
+    void aRegistrationPointsToRisksThatAreOutOfSight(
+            int height, String file, String version, boolean hinted) {
+        Toolkit.run(() -> {
+            SampleWindow w = SampleWindow.connected();
+            w.shown(900, height);
+            w.show(withEntriesRead())
+                    .open(new DetailsTarget.OfPlugin(PluginType.AUTH, "corp-sso"))
+                    .press("#details-new-version")
+                    .write("#version-number", version)
+                    .write("#version-sum", "4f".repeat(32))
+                    .write("#version-command", file);
+            assertUsable(w, "#version-register");
+            Node hint = w.laidOut().lookup("#version-below");
+            assertEquals(hinted, Shown.visible(hint));
+
+            ((ScrollPane) hint.getParent().lookup(".scroll-pane")).setVvalue(1);
+            assertFalse(Shown.visible(hint));
+        });
+    }
+
+    private static ClusterSnapshot withEntriesRead() {
+        ClusterSnapshot snapshot = DetailsActionsTest.declared(EntrySource.API);
+        Map<Plugin, LaunchSettings> plain = new HashMap<>();
+        Catalog catalog = snapshot.catalog().known().orElseThrow();
+        catalog.plugins().forEach(row -> plain.put(row, new LaunchSettings(0, "", "")));
+        return snapshot.withCatalog(Example.known(catalog.withLaunches(plain)));
     }
 
     private static void popovers(SampleWindow w) {

@@ -41,6 +41,7 @@ public final class PlanCards {
                     Check.Code.MIXED_SERVER_VERSIONS,
                     Check.Code.RELOAD_SPREADS,
                     Check.Code.BUILTINS_RESTART,
+                    Check.Code.CONNECTIONS_MAY_FAIL,
                     Check.Code.STOPS_AT_FIRST_FAILURE,
                     Check.Code.TRIAL_OPEN);
 
@@ -149,6 +150,22 @@ public final class PlanCards {
                 : Optional.of(
                         Card.framed("reload-harm", Tone.DANGER, "")
                                 .with(lines(harm, c -> new TextLine(TextLine.Mark.BAD, c.text()))));
+    }
+
+    /// Returns the checks that say what a removal means. Empty for any other plan.
+    static List<Check> aboutRemoval(ReloadPlan plan) {
+        return plan.checks().stream()
+                .filter(c ->
+                        c.code() == Check.Code.VERSION_UNUSED
+                                || (c.code() == Check.Code.NO_WAY_BACK && !c.warns()))
+                .toList();
+    }
+
+    /// Shows [#aboutRemoval], because such a plan has no mounts and no options.
+    static Optional<Card> removal(String id, ReloadPlan plan) {
+        return Optional.of(
+                        Card.section(id, "").with(lines(aboutRemoval(plan), PlanCards::passedLine)))
+                .filter(card -> !card.empty());
     }
 
     /// @param rights checks for rights that the token lacks
@@ -321,8 +338,11 @@ public final class PlanCards {
                             TextLine.muted(
                                     Messages.text("logs.on") + " " + Messages.text("logs.risk")));
         }
-        return Stream.concat(
-                        risks("reload-confirm-risks", plan, List.of()).stream(), Stream.of(notes))
+        return Stream.of(
+                        removal("reload-confirm-removal", plan),
+                        risks("reload-confirm-risks", plan, List.of()),
+                        Optional.of(notes))
+                .flatMap(Optional::stream)
                 .filter(c -> !c.empty())
                 .toList();
     }

@@ -179,7 +179,12 @@ public final class PlanView extends VBox {
                         .filter(c -> c.code() == Check.Code.REHEARSAL_CANNOT_BEGIN)
                         .toList();
         List<Check> said =
-                Stream.of(denied, rehearsal.results(), plan.failedBefore(), unbegun)
+                Stream.of(
+                                denied,
+                                rehearsal.results(),
+                                plan.failedBefore(),
+                                unbegun,
+                                PlanCards.aboutRemoval(plan))
                         .flatMap(List::stream)
                         .toList();
         boolean alarming = model.alarming(plan);
@@ -192,6 +197,7 @@ public final class PlanView extends VBox {
                 tried -> cards.add(PlanCards.failedTrial(tried, model::reviewDespiteTrial)));
         PlanCards.failedBefore(plan, alarming, model.failures()).ifPresent(cards::add);
         PlanCards.stops(plan).ifPresent(cards::add);
+        PlanCards.removal("reload-removal", plan).ifPresent(cards::add);
         PlanCards.harm(plan).ifPresent(cards::add);
         PlanCards.stranded(plan, model.moveAlong(), model.recommendsMoveAlong())
                 .ifPresent(cards::add);

@@ -70,6 +70,7 @@ public final class NewVersionView extends Overlay {
     private final VBox download = PanelWidgets.field(Messages.text("version.source"), source);
     private final Fold options;
     private final FittedScroll body;
+    private final ScrollHint below;
     private @Nullable PluginBlock copied;
     private final Label about = PanelWidgets.words("", "muted");
 
@@ -122,11 +123,13 @@ public final class NewVersionView extends Overlay {
                                 inherited,
                                 options,
                                 cards));
+        below = new ScrollHint(body, cards);
         VBox card =
                 new VBox(
                         title,
                         place,
                         body,
+                        below,
                         sameVersion,
                         erase,
                         name,
@@ -212,6 +215,7 @@ public final class NewVersionView extends Overlay {
             options.open(false);
             shipped.show(List.of());
             cards.show(List.of());
+            below.follow(List.of(), false);
             sameVersion.show(List.of());
             close();
             return;
@@ -378,6 +382,7 @@ public final class NewVersionView extends Overlay {
         all.addAll(steps.empty() || keeps ? List.of() : List.of(steps));
         all.addAll(way.declared() ? List.of() : showRegistration(form, plan));
         cards.show(all);
+        below.follow(all, plan.filter(p -> !p.sendable()).isPresent());
     }
 
     private void showFields(EntrySource way) {
@@ -459,13 +464,24 @@ public final class NewVersionView extends Overlay {
         register.setText(
                 Messages.text(usable ? "version.declare.use" : copy, form.listedVersion()));
         register.setDisable(!usable && !missing);
-        String followers =
-                model.rules().filter(_ -> missing).flatMap(r -> r.followers(form)).orElse("");
+        List<Check> followers =
+                model.rules().filter(_ -> missing).map(r -> r.followers(form)).orElse(List.of());
         Card latest =
                 Card.framed("version-latest", Tone.ATTENTION, "")
-                        .with(new TextLine(TextLine.Mark.WARNING, followers));
+                        .with(
+                                followers.stream()
+                                        .filter(Check::warns)
+                                        .map(c -> new TextLine(TextLine.Mark.WARNING, c.text()))
+                                        .toArray(TextLine[]::new));
+        Card unread =
+                Card.section("version-latest-unread", "")
+                        .with(
+                                followers.stream()
+                                        .filter(c -> !c.warns())
+                                        .map(c -> TextLine.muted(c.text()))
+                                        .toArray(TextLine[]::new));
         return Stream.concat(
-                        Stream.of(latest).filter(card -> !card.empty()),
+                        Stream.of(latest, unread).filter(card -> !card.empty()),
                         now.filter(_ -> !missing).map(NewVersionView::inCatalog).stream())
                 .toList();
     }
