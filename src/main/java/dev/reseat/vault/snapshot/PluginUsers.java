@@ -24,6 +24,7 @@ public final class PluginUsers {
     private final ClusterSnapshot snapshot;
     private final Optional<Catalog> catalog;
     private final Map<Version, Found> found = new HashMap<>();
+    private final Map<Version, Boolean> lowerStarts = new HashMap<>();
     private final Map<PluginType, String> unread = new HashMap<>();
 
     /// The users of one entry of the catalog. A name is a mount's path as seen from this namespace, or a connection's label.
@@ -140,10 +141,23 @@ public final class PluginUsers {
         String plugin = other.mount().plugin();
         String setTo = other.mount().configuredVersion();
         PluginType type = mount.path().type();
+        if (other.mount().followsLatest() && lowerVersionStarts(type, plugin)) {
+            return;
+        }
         String own = catalog.map(c -> c.resolved(type, plugin, setTo)).orElse(setTo);
         Optional<String> pin = catalog.flatMap(c -> c.pin(type, plugin)).map(Catalog.Pin::version);
         Stream.concat(Stream.of(own), pin.stream())
                 .forEach(version -> at(Version.of(type, plugin, version)).setTo().add(name(mount)));
+    }
+
+    /// Returns true if `latest` would still start without the highest version. The next one's file may hold another build by now.
+    private boolean lowerVersionStarts(PluginType type, String plugin) {
+        return lowerStarts.computeIfAbsent(
+                new Version(type, plugin, Mount.LATEST),
+                _ ->
+                        catalog.flatMap(c -> c.versions(type, plugin).stream().skip(1).findFirst())
+                                .filter(lower -> now.files().doubt(lower).isEmpty())
+                                .isPresent());
     }
 
     private void add(DatabaseConnection connection) {

@@ -15,6 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.ScriptedCluster;
+import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
@@ -242,6 +243,41 @@ class CatalogFinalCheckTest {
         assertTrue(sent(plan, cluster(plan).lists(read)));
         assertFalse(sent(plan, cluster(plan).lists(used)));
         assertFalse(sent(plan, cluster(plan).lists(withTeam(CLOSED))));
+    }
+
+    /// Has a mount in a child namespace that is set to `latest`.
+    private static ClusterSnapshot withLatestInTeam(PluginBuild running, Part<Catalog> catalog) {
+        ExternalMounts.Row row =
+                new ExternalMounts.Row(
+                        Example.address("bao-0"),
+                        new MountLocation(TEAM, USER.path()),
+                        "docs",
+                        running,
+                        "",
+                        false,
+                        "",
+                        Mount.LATEST);
+        return vault(catalog).withExternal(known(new ExternalMounts(List.of(row), List.of())));
+    }
+
+    @Test
+    void latestInAnotherNamespaceNeedsTheHighestVersionOnlyIfNoOtherWouldStart() throws Exception {
+        Plugin lower = Example.row("docs/", "docs", OLD);
+        ClusterSnapshot behind = withLatestInTeam(OLD, catalog(lower, DOCS));
+        ReloadPlan plan = plan(behind, REMOVE);
+        assertTrue(sent(plan, cluster(plan).lists(behind)));
+
+        Part<Catalog> oneFile =
+                catalog(lower, DOCS)
+                        .map(c -> c.with(Map.of(lower, "docs", DOCS, "docs"), Set.of()));
+        for (ClusterSnapshot needing :
+                List.of(
+                        withLatestInTeam(NEW, catalog(lower, DOCS)),
+                        withLatestInTeam(OLD, catalog(DOCS)),
+                        withLatestInTeam(OLD, oneFile))) {
+            assertSays(plan(needing, REMOVE), Check.Level.STOP, Code.VERSION_IN_USE, "team/late/");
+            assertFalse(sent(plan, cluster(plan).lists(needing)));
+        }
     }
 
     @Test
