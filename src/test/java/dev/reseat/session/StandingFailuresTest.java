@@ -415,6 +415,28 @@ class StandingFailuresTest {
         assertFalse(isSecondAttempt(unseen, rig.record(at("bao-1"), fails)));
     }
 
+    @Test
+    void aGoodRunAfterTwoFailuresOfAnotherMountIsNoSecondAttempt() throws JournalException {
+        on(Example.VAULT_1_20);
+        rig.put(Example.mount("kv/", "kv", Example.builtin()));
+        ReloadRun first = rig.failsToInitialize(BILLING);
+        ReloadRun second = rig.failsToInitialize(BILLING);
+        ReloadRun good =
+                rig.record(
+                        rig.plan("kv/"),
+                        r -> r.sent(0).done(0).seen(0, 0, Example.builtin()).closed());
+        Session session = rig.session();
+
+        List<String> atOnce =
+                session.nextSteps(new RunSeries(List.of(first, second)), session.read()).notes();
+        List<String> later =
+                session.nextSteps(new RunSeries(List.of(first, second, good)), session.read())
+                        .notes();
+
+        assertEquals(List.of("The second attempt had no success either."), atOnce);
+        assertEquals(List.of("Earlier, docs v2.0.0 failed twice for billing/."), later);
+    }
+
     private boolean isSecondAttempt(ReloadRun first, ReloadRun second) {
         return Plans.after(new RunSeries(List.of(first, second)), rig.snapshot())
                 .notes()

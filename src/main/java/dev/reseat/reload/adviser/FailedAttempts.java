@@ -42,6 +42,8 @@ final class FailedAttempts {
     private final Map<VersionAtNode, FailedReload> lastFailures = new HashMap<>();
     private final Map<VersionAtNode, FailedReload> secondFailures = new LinkedHashMap<>();
 
+    private Set<VersionAtNode> failedInLastRun = Set.of();
+
     /// The mounts that have failed as neighbors, or stayed unconfirmed. Their next failure counts as the second.
     private final Set<MountAtNode> attemptedOnce = new HashSet<>();
 
@@ -68,6 +70,7 @@ final class FailedAttempts {
                 ofPlannedMounts.stream()
                         .map(FailedAttempts::versionAtNode)
                         .collect(Collectors.toSet());
+        failedInLastRun = failed;
         Set<VersionAtNode> startedWell = startedWell(run, results.succeeded());
         countHarm(startedWell, results.failed());
         harmfulRunsInARow.keySet().removeAll(failed);
@@ -169,6 +172,16 @@ final class FailedAttempts {
 
     boolean any() {
         return !secondFailures.isEmpty();
+    }
+
+    /// Finds the second failure of any build.
+    Optional<FailedReload> first() {
+        return secondFailures.values().stream().findFirst();
+    }
+
+    /// Returns true if the build of a failure has failed at its node in the last run.
+    boolean inLastRun(FailedReload failure) {
+        return failedInLastRun.contains(versionAtNode(failure));
     }
 
     /// Finds the second failure of a build that a plan starts at its node again.

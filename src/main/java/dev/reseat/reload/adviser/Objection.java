@@ -302,16 +302,32 @@ sealed interface Objection {
     }
 
     /// It starts a build at a node where that has failed twice.
-    record FailedTwice() implements Objection {
+    record FailedTwice(String why) implements Objection {
+        static final String JUST_NOW = "The second attempt had no success either.";
+
+        private static final String CURE =
+                "Reload only once you have found the cause, because a third attempt would end alike.";
+
+        /// Names the failure if the last run was no attempt at it. That run may have gone well.
+        static FailedTwice of(FailedReload second, Situation s) {
+            return new FailedTwice(
+                    s.attempts().inLastRun(second)
+                            ? JUST_NOW
+                            : "Earlier, %s %s failed twice for %s."
+                                    .formatted(
+                                            second.plugin(),
+                                            second.tried().label(),
+                                            second.subject(s.here())));
+        }
+
         @Override
         public List<ManualStep> cure() {
-            return removeCause(
-                    "Reload only once you have found the cause, because a third attempt would end alike.");
+            return removeCause(CURE);
         }
 
         @Override
         public Optional<String> note() {
-            return Optional.of("The second attempt had no success either.");
+            return Optional.of(why);
         }
     }
 
@@ -324,7 +340,7 @@ sealed interface Objection {
 
         @Override
         public List<ManualStep> cure() {
-            return new FailedTwice().cure();
+            return removeCause(FailedTwice.CURE);
         }
 
         @Override

@@ -18,11 +18,14 @@ import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.RefusedScope;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.state.StepState;
 import dev.reseat.text.Plurals;
+import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
 import dev.reseat.vault.snapshot.NextStart;
@@ -36,6 +39,7 @@ import java.util.stream.Stream;
 
 /// Finds what speaks against the steps of one situation.
 final class Objections {
+    static final String GET_RIGHT = "Ask for a policy that allows this, or use another token.";
 
     private final Situation s;
     private final StepPlanner planner;
@@ -282,7 +286,7 @@ final class Objections {
     }
 
     /// Says why a plan can't be sent. For a plan without mounts, the first one that was left out gives the reason.
-    private static List<String> obstacles(ReloadPlan plan, List<Check> stops) {
+    private List<String> obstacles(ReloadPlan plan, List<Check> stops) {
         List<String> reasons = new ArrayList<>();
         if (plan.mounts().isEmpty() && !plan.leftOut().isEmpty()) {
             LeftOut first = plan.leftOut().getFirst();
@@ -290,10 +294,39 @@ final class Objections {
         }
         for (Check stop : stops) {
             if (stop.code() != Check.Code.NO_MOUNTS) {
-                reasons.add(stop.text());
+                reasons.add(obstacle(stop));
             }
         }
         return reasons;
+    }
+
+    /// Adds the cure to a warning of a missing right. If that warning has just come true, the verdict names the right already.
+    private String obstacle(Check check) {
+        boolean hasCure =
+                check.level() == Check.Level.STOP
+                        || s.now()
+                                .snapshot()
+                                .rights()
+                                .known()
+                                .filter(Capabilities::onlyGlobal)
+                                .isPresent();
+        if (!check.denied() || hasCure) {
+            return check.text();
+        }
+        boolean cameTrue =
+                s.watched()
+                        .filter(Objections::wasDenied)
+                        .filter(run ->
+                                RefusedScope.isRefused(run) || run.plan().checks().contains(check))
+                        .isPresent();
+        return cameTrue ? GET_RIGHT : check.text() + " " + GET_RIGHT;
+    }
+
+    /// Returns true if the server has refused a request of a run with 403.
+    static boolean wasDenied(ReloadRun run) {
+        return run.steps().stream()
+                .anyMatch(step ->
+                        step instanceof StepState.Ended(_, Answer.Refused r) && r.status() == 403);
     }
 
     /// A way back waits for nodes that have stopped, unless a build has failed twice. It would stop them again.
@@ -505,14 +538,16 @@ final class Objections {
         }
         // A series holds only runs of mounts. For a connection, the plan records an earlier
         // failure.
-        boolean connection =
-                step.repairs()
-                        && ConnectionResults.unanswered(s.run()).stream()
-                                .anyMatch(PlannedConnection::failed);
-        boolean mount =
-                s.attempts().repeatedBy(plan).isPresent()
-                        && !new RunCures(s).copied(planner.files(s.run(), plan));
-        return connection || mount ? Optional.of(new Objection.FailedTwice()) : Optional.empty();
+        if (step.repairs()
+                && ConnectionResults.unanswered(s.run()).stream()
+                        .anyMatch(PlannedConnection::failed)) {
+            return Optional.of(new Objection.FailedTwice(Objection.FailedTwice.JUST_NOW));
+        }
+        Optional<FailedReload> second = s.attempts().repeatedBy(plan);
+        if (second.isEmpty() || new RunCures(s).copied(planner.files(s.run(), plan))) {
+            return Optional.empty();
+        }
+        return Optional.of(Objection.FailedTwice.of(second.get(), s));
     }
 
     /// A mount that has gone down since, or that can't save, is another trouble.

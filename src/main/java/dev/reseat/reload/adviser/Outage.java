@@ -118,12 +118,10 @@ record Outage(List<String> stopped, boolean leaderless, boolean blamed, List<Str
                         .on(stopped));
     }
 
-    /// Returns the notes beside a way back that is recommended before the nodes return.
-    List<String> afterGoingBack() {
-        return List.of(
-                new Objection.FailedTwice().note().orElseThrow(),
-                "Go back first, then start and unseal %s. %s"
-                        .formatted(Plurals.some(stopped), wayOut(mounts)));
+    /// Returns the note beside a way back that is recommended before the nodes return.
+    String afterGoingBack() {
+        return "Go back first, then start and unseal %s. %s"
+                .formatted(Plurals.some(stopped), wayOut(mounts));
     }
 
     /// A standby starts with the version that it last knew, also after the way back. The writes that it has missed then crash it.

@@ -50,7 +50,8 @@ record Outlook(Situation s, List<TriedStep> tried) {
                 || tried.stream()
                         .anyMatch(t ->
                                 t.step().kind() != Kind.GO_BACK
-                                        && t.objections().contains(new Objection.FailedTwice()));
+                                        && t.objections().stream()
+                                                .anyMatch(Objection.FailedTwice.class::isInstance));
     }
 
     /// Returns the manual step of a repair if a check has found that a node still can't start its program.

@@ -101,8 +101,11 @@ record StepList(Situation s, List<TriedStep> tried) {
 
     private NextSteps withNotes(Recommendation best) {
         Set<String> notes = notes();
-        if (best instanceof Recommendation.Plan(FollowUp step) && step.kind() == Kind.GO_BACK) {
-            s.outage().ifPresent(outage -> notes.addAll(outage.afterGoingBack()));
+        if (best instanceof Recommendation.Plan(FollowUp step)
+                && step.kind() == Kind.GO_BACK
+                && s.outage().isPresent()) {
+            s.attempts().first().ifPresent(f -> notes.add(Objection.FailedTwice.of(f, s).why()));
+            notes.add(s.outage().orElseThrow().afterGoingBack());
         }
         Set<ManualStep> byHand = obstacles();
         tried.stream()
@@ -134,6 +137,10 @@ record StepList(Situation s, List<TriedStep> tried) {
             return notes;
         }
         ReloadRun run = s.run();
+        // No step follows a refused registration or step-down, so none brings its cure.
+        if (tried.isEmpty() && s.watched().filter(Objections::wasDenied).isPresent()) {
+            notes.add(Objections.GET_RIGHT);
+        }
         if (s.scopeRefused() && !offers().isEmpty()) {
             notes.add(
                     RefusedScope.WHY
