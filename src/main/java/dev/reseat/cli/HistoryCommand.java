@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -131,7 +132,9 @@ final class HistoryCommand extends Subcommand {
                 row.where().listed(UnaryOperator.identity())
                         + RunText.namespace(row.where().namespace()),
                 verdict,
-                row.what() + (row.scope().isEmpty() ? "" : " · " + row.scope()));
+                Stream.of(row.what(), row.scope(), row.furtherVersions())
+                        .filter(part -> !part.isEmpty())
+                        .collect(Collectors.joining(" · ")));
     }
 
     /// Writes the same fields as a plan's document.

@@ -30,7 +30,7 @@ final class PlanText {
     /// @param passed true to print also the checks that have passed
     static void print(ReloadPlan plan, boolean passed, Output out) {
         out.say("");
-        out.say(Tone.STRONG, "Plan: " + RunName.of(plan));
+        out.say(Tone.STRONG, "Plan: " + RunName.title(plan));
         checks(plan.failedBefore(), out);
         if (!plan.mounts().isEmpty()) {
             Scope scope = Scope.of(plan.choice());
@@ -76,7 +76,7 @@ final class PlanText {
     /// Repeats a plan's name and risks for the question, if its copy commands may have pushed them off the screen.
     static void repeatRisks(ReloadPlan plan, Output out) {
         if (plan.checks().stream().anyMatch(c -> CopyScript.copies(c.command()))) {
-            out.say(Tone.STRONG, "Plan: " + RunName.of(plan));
+            out.say(Tone.STRONG, "Plan: " + RunName.title(plan));
             plan.checks().stream()
                     .filter(Check::warns)
                     .map(PlanText::line)

@@ -7,15 +7,13 @@ import static dev.reseat.history.RunReports.why;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.EarlierRun;
-import dev.reseat.reload.PlannedMount;
-import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunName;
 import dev.reseat.reload.ScopeText;
 import dev.reseat.reload.Step;
-import dev.reseat.reload.Verdict;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.state.Cell;
 import dev.reseat.reload.state.CellState;
@@ -27,7 +25,6 @@ import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.StepReports;
 import dev.reseat.reload.state.StepState;
-import dev.reseat.reload.verdict.Verdicts;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.NodeAddress;
@@ -39,6 +36,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -61,6 +59,7 @@ final class MarkdownReport {
     private final MarkdownText out = new MarkdownText();
     private final ReloadPlan plan;
     private final ReloadRun run;
+    private final ReportedVerdict result;
     private final DateTimeFormatter time;
     private final Map<Integer, Instant> sent = new HashMap<>();
 
@@ -68,6 +67,7 @@ final class MarkdownReport {
         this.time = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss xxx").withZone(zone);
         this.plan = stored.plan();
         this.run = stored.run();
+        this.result = ReportedVerdict.of(run);
         for (ReloadEvent e : stored.events()) {
             if (e instanceof ReloadEvent.Intended i) {
                 sent.put(i.step(), i.at());
@@ -87,8 +87,9 @@ final class MarkdownReport {
             return report.out.toString();
         }
         if (!stored.plan().mounts().isEmpty()) {
-            report.cells();
+            report.unseenRestarts();
             report.notVerified();
+            report.cells();
         }
         report.connections(stored.events());
         report.otherMounts();
@@ -104,14 +105,12 @@ final class MarkdownReport {
     private void top() {
         ReloadPlan.Origin origin = plan.origin();
         boolean reloads = !plan.stepsDown() && !plan.rehearses() && !plan.changesSettings();
-        out.heading(1, (reloads ? "Reload of " : "") + RunName.of(plan));
-        Verdict verdict = run.verdict().orElseGet(() -> Verdicts.of(run));
+        out.heading(1, RunName.title(plan));
         out.paragraph(
                 "**"
-                        + verdict.shown()
+                        + result.word()
                         + "**: "
-                        + words(verdict.sentence())
-                        + (verdict.beside().isEmpty() ? "" : " " + words(verdict.beside()))
+                        + words(result.text())
                         + (run.verdict().isPresent()
                                 ? ""
                                 : " *(The run has no end: this is the state as recorded.)*"));
@@ -123,10 +122,8 @@ final class MarkdownReport {
                                         + ": "
                                         + words(EventText.checkedAgain(c, run))
                                         + "."));
-        if (reloads) {
-            plugins().forEach(out::item);
-        }
         fact("Ticket or note", words(origin.note()));
+        ReportedPlugins.of(run).forEach(line -> out.item(words(line)));
         fact("Done by", words(origin.by()));
         out.item("When: " + when());
         Tunnel.Kubernetes pods = Journal.Where.of(plan).kubernetes();
@@ -189,21 +186,6 @@ final class MarkdownReport {
         }
     }
 
-    /// Lists each change of a version with the number of mounts.
-    private List<String> plugins() {
-        Map<String, Integer> changes = new LinkedHashMap<>();
-        for (PlannedMount m : plan.mounts()) {
-            String before = m.ran().map(PluginBuild::label).orElse("");
-            String after = m.expectation().label();
-            String versions =
-                    before.isEmpty() || before.equals(after) ? after : before + " → " + after;
-            changes.merge(m.plugin() + " " + versions, 1, Integer::sum);
-        }
-        return changes.entrySet().stream()
-                .map(c -> "Plugin: " + words(c.getKey()) + ", " + Plurals.of(c.getValue(), "mount"))
-                .toList();
-    }
-
     /// The local time of the first request, and the time until the verdict.
     private String when() {
         Instant begun =
@@ -239,6 +221,14 @@ final class MarkdownReport {
         }
     }
 
+    private void unseenRestarts() {
+        List<String> limits = ReportedVerdict.unseenRestarts(run);
+        if (!limits.isEmpty()) {
+            out.heading(2, "What the server doesn’t show");
+            limits.forEach(limit -> out.item(words(limit)));
+        }
+    }
+
     private void cells() {
         out.heading(2, "Mounts and nodes");
         out.head(List.of("Mount", "Node", "State", "Before", "After", "Evidence", "Why"));
@@ -250,15 +240,26 @@ final class MarkdownReport {
         return List.of(
                 words(placed.mount().path().value()),
                 words(placed.node().name()),
-                c.state().shown(),
+                state(placed),
                 words(build(c.before())),
                 words(build(c.seen())),
                 c.evidence() == 0 ? "" : "event " + c.evidence() + ", " + time.format(c.at()),
-                words(why(c.state())));
+                ReportedVerdict.unseenRestart(run, placed) ? "" : words(why(c.state())));
     }
 
-    /// Formats a build with its short sha256. Empty if there is none: OpenBao 2.7.2 reports neither version nor sha256 of a mount
-    /// that is down.
+    /// Names what was seen of a mount whose restart wasn't.
+    private String state(ReloadRun.Placed placed) {
+        if (!(placed.cell().state() instanceof CellState.Unverified)) {
+            return placed.cell().state().shown();
+        }
+        if (!run.confirmed(placed.place())) {
+            return "unconfirmed";
+        }
+        return placed.cell().responds() ? "responds" : "reported";
+    }
+
+    /// Formats a build with the start of its sha256, which stands whole above the table. Empty if there is none: OpenBao 2.7.2
+    /// reports neither version nor sha256 of a mount that is down.
     private static String build(@Nullable PluginBuild build) {
         return build == null || (build.version() + build.sha256()).isEmpty()
                 ? ""
@@ -269,31 +270,21 @@ final class MarkdownReport {
         Map<String, Integer> reasons = new LinkedHashMap<>();
         run.placedCells()
                 .filter(p -> !(p.cell().state() instanceof CellState.Verified))
+                .filter(p -> !ReportedVerdict.unseenRestart(run, p))
                 .forEach(p -> reasons.merge(p.node().name() + ", " + open(p), 1, Integer::sum));
-        out.heading(2, "Not verified");
-        String unlisted = plan.origin().unlisted();
-        if (!unlisted.isEmpty()) {
-            out.item(words("Other nodes, if there are any: " + unlisted));
+        List<String> items = new ArrayList<>();
+        if (!plan.origin().unlisted().isEmpty()) {
+            items.add("Other nodes, if there are any: " + plan.origin().unlisted());
         }
-        reasons.forEach((why, count) -> out.item(words(Plurals.of(count, "mount") + " on " + why)));
-        List<Check> others =
-                Stream.concat(plan.unseenNodeChecks().stream(), run.lasting().stream())
-                        // The verdict has that line.
-                        .filter(check -> !check.onlyRemindsOfRestart())
-                        .toList();
-        others.forEach(check -> out.item(words(check.text())));
-        boolean confirmed =
-                run.verdict().filter(v -> v.detail() == Verdict.Detail.UNCONFIRMED).isEmpty();
-        if (!confirmed && reasons.isEmpty()) {
-            out.item(words(run.verdict().orElseThrow().sentence()));
-        }
-        if (confirmed && reasons.isEmpty() && unlisted.isEmpty() && others.isEmpty()) {
-            List<String> nodes = run.nodes().stream().map(PlannedNode::name).toList();
-            String where =
-                    plan.followsActive()
-                            ? nodes.getFirst() + ", the active node."
-                            : plan.clusterWide() ? "every node." : Plurals.some(nodes) + ".";
-            out.item("None. Every mount was verified on " + words(where));
+        reasons.forEach((why, count) -> items.add(Plurals.of(count, "mount") + " on " + why));
+        Stream.concat(plan.unseenNodeChecks().stream(), run.lasting().stream())
+                .filter(check -> !check.onlyRemindsOfRestart())
+                .map(Check::text)
+                .filter(text -> !result.text().contains(text))
+                .forEach(items::add);
+        if (!items.isEmpty()) {
+            out.heading(2, "Not verified");
+            items.forEach(item -> out.item(words(item)));
         }
     }
 
@@ -303,7 +294,7 @@ final class MarkdownReport {
                 state instanceof CellState.Waiting
                         ? untouched(run.steps().get(run.stepOf(placed.place())))
                         : why(state);
-        return state.shown() + (why.isEmpty() ? "" : ": " + why);
+        return state(placed) + (why.isEmpty() ? "" : ": " + why);
     }
 
     private void connections(List<ReloadEvent> events) {
@@ -386,7 +377,9 @@ final class MarkdownReport {
         PendingVersions left = PendingVersions.of(run);
         if (!left.none()) {
             out.heading(2, "Left set");
-            out.paragraph(words(left.sentences()));
+            if (!result.text().contains(left.sentences())) {
+                out.paragraph(words(left.sentences()));
+            }
             left.entries().forEach(e -> out.item(words(e.mount() + ": " + e.version())));
         }
     }
@@ -460,10 +453,25 @@ final class MarkdownReport {
                             + words(step.wire().method() + " " + step.wire().path())
                             + " to "
                             + address(shown(step.asked()))
+                            + parameters(step)
                             + (at == null || state.neverLeft()
                                     ? ", not sent" + neverLeft(state) + "."
                                     : ", sent " + time.format(at) + ". " + answer(state)));
         }
+    }
+
+    /// Says how a reload names its mounts. With `plugin`, the server chooses them.
+    private String parameters(Step step) {
+        if (!(step instanceof Step.Reload)) {
+            return "";
+        }
+        String scope = plan.choice().scope() == ReloadScope.GLOBAL ? " and `scope` global" : "";
+        if (step.byName() && plan.choice().target() instanceof ReloadTarget.OfPlugin plugin) {
+            return " with `plugin` " + words(plugin.name()) + scope;
+        }
+        List<String> paths =
+                step.mounts().stream().map(m -> plan.mounts().get(m).path().value()).toList();
+        return " with `mounts` " + words(Plurals.some(paths)) + scope;
     }
 
     private boolean sentWithoutId(Step step) {
@@ -476,12 +484,12 @@ final class MarkdownReport {
 
     private String what(Step step) {
         return switch (step) {
-            case Step.Reload r -> Plurals.of(r.mounts().size(), "mount");
+            case Step.Reload r -> "reload of " + Plurals.of(r.mounts().size(), "mount");
             case Step.SetVersion s -> s.subject(plan) + " to be " + s.change();
             case Step.StepDown _ -> "step down";
             case Step.PinConnections _ -> "move of the pin";
             case Step.MoveConnection c -> c.subject(plan);
-            case Step.ChangeCatalog _ -> RunName.of(plan);
+            case Step.ChangeCatalog _ -> "change of the catalog";
         };
     }
 
@@ -563,7 +571,7 @@ final class MarkdownReport {
             plan.interrupted().forEach(m -> out.item(words(m.seenFrom(plan.origin().namespace()))));
         }
         if (!plan.checks().isEmpty()) {
-            out.heading(2, "Checks before the reload");
+            out.heading(2, "Checks before the " + (plan.mounts().isEmpty() ? "change" : "reload"));
             for (Check check : plan.checks()) {
                 String level = check.level().name().toLowerCase(Locale.ROOT);
                 out.item(level + ": " + words(check.text()) + rehearsal(check));

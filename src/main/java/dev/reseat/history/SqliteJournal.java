@@ -115,7 +115,7 @@ public final class SqliteJournal implements Journal {
                     call(file ->
                             file.write(f -> {
                                 long run = f.insertRun(plan.id(), at, json);
-                                f.putSummary(run, plan.origin(), RunName.of(plan), "", "");
+                                f.putSummary(run, plan.origin(), RunName.title(plan), "", "");
                                 f.putTouched(run, TouchedItem.by(plan));
                                 return run;
                             }));

@@ -93,7 +93,7 @@ final class SqliteRunLog implements Journal.RunLog, JournalThread.Source {
                     f.putSummary(
                             begun.ordinal(),
                             begun.plan().origin(),
-                            RunName.of(begun.plan()),
+                            RunName.title(begun.plan()),
                             verdict.word().label(),
                             verdict.sentence());
                     return true;

@@ -6,7 +6,7 @@ import java.util.List;
 
 /// A run that a later one continues, repairs or undoes. The later plan keeps it, so that its report never changes.
 ///
-/// @param name see [RunName]
+/// @param name see [RunName#title]
 /// @param mounts the paths of its mounts, or its database connections
 /// @param sentence the whole verdict
 /// @param lostReads the test reads that worked before it, and weren't seen working afterwards
@@ -57,7 +57,7 @@ public record EarlierRun(
         return new EarlierRun(
                 plan.id(),
                 plan.origin().madeAt(),
-                RunName.of(plan),
+                RunName.title(plan),
                 mounts,
                 verdict.word(),
                 verdict.detail(),

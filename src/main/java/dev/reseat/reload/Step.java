@@ -75,6 +75,20 @@ public sealed interface Step {
             return pin ? m.plugin() : m.path().value();
         }
 
+        /// Returns the steps of a plan that set, move or remove a pin.
+        public static List<SetVersion> pinsOf(ReloadPlan plan) {
+            return plan.steps().stream()
+                    .filter(step -> step instanceof SetVersion s && s.pin())
+                    .map(SetVersion.class::cast)
+                    .toList();
+        }
+
+        /// Returns true if its plugin was pinned to another version before.
+        public boolean movesPin(ReloadPlan plan) {
+            String former = plan.mounts().get(mount).pinned();
+            return !former.isEmpty() && !former.equals(version);
+        }
+
         /// Says what happens to that, after *was* or *to be*: `set to v1.0.0`.
         public String change() {
             return version.isEmpty() ? "unpinned" : (pin ? "pinned to " : "set to ") + version;

@@ -86,6 +86,21 @@ public record Verdict(
         return word.shown(detail);
     }
 
+    /// Returns the first sentence, without its period.
+    public String firstSentence() {
+        return sentences()[0];
+    }
+
+    /// Returns the sentences after the first. May be empty.
+    public String furtherSentences() {
+        String[] parts = sentences();
+        return parts.length > 1 ? parts[1].strip() : "";
+    }
+
+    private String[] sentences() {
+        return sentence.strip().split("\\.(\\s+|$)", 2);
+    }
+
     /// Returns true if the server did all that was asked, as far as anybody can tell.
     public boolean good() {
         return word == Word.VERIFIED || word == Word.ACCEPTED || detail == Detail.REPORTED;

@@ -92,6 +92,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Opens files that earlier versions have written, each in a folder named after its commit. Every later version must do so.
 /// The last runs in the journals were in flight when their process was killed. A folder `read` has what the release itself
@@ -435,11 +436,14 @@ class StoredByReleasesTest {
     })
     void runsReadAsTheyDid(String commit, int count, String killed) throws IOException {
         CommandUser user = new CommandUser(written(commit).state());
-        StoredFacts.assertKept(
-                JSON.readTree(folder.resolve("read/history.json")),
-                user.json("history").ends(0).json(),
-                Set.of(),
-                "history");
+        JsonNode history = JSON.readTree(folder.resolve("read/history.json"));
+        for (JsonNode row : history.path("runs")) {
+            if (row.path("run").asString().startsWith(killed)) {
+                // It ends now, and gets its name in today's words.
+                ((ObjectNode) row).remove("what");
+            }
+        }
+        StoredFacts.assertKept(history, user.json("history").ends(0).json(), Set.of(), "history");
         List<String> runs = Files.readAllLines(folder.resolve("read/runs.jsonl"));
         assertEquals(count, runs.size());
         for (String line : runs) {

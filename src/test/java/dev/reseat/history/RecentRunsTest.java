@@ -36,7 +36,8 @@ class RecentRunsTest {
             new Journal.Where(
                     "prod", "https://bao-0.example.com:8200", new Namespace("team/a"), null);
 
-    private static final String WHAT = "hello v0.9.2, corp v0.9.2 and 2 other plugins: 4 mounts";
+    private static final String WHAT =
+            "Reload of hello v0.9.1 → v0.9.2, corp v0.9.2 and 2 other plugins: 4 mounts";
 
     private final JournalPlace place;
 

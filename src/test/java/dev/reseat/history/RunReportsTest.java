@@ -150,7 +150,7 @@ class RunReportsTest {
                         ReportFormat.MARKDOWN);
 
         assertTrue(report.contains("no other node has taken over yet"), report);
-        assertFalse(report.contains("Every mount was verified"), report);
+        assertFalse(report.contains("## Mounts and nodes"), report);
     }
 
     @Test
@@ -213,7 +213,7 @@ class RunReportsTest {
         String page = render(new Journal.Stored(noted, run.events()), ReportFormat.MARKDOWN);
         for (String part :
                 List.of(
-                        "# Reload of hello v0.9.2, corp v0.9.2 and 2 other plugins: 4 mounts\n",
+                        "# Reload of hello v0.9.1 → v0.9.2, corp v0.9.2 and 2 other plugins: 4 mounts\n",
                         "- Plugin: hello v0.9.1 → v0.9.2, 1 mount\n",
                         "- Ticket or note: CHG-7 \\| second try\n",
                         "- When: 2026-11-24 14:00:01 +02:00, took ",
@@ -225,8 +225,9 @@ class RunReportsTest {
                                 + " 2026-11-24 14:00:03 +02:00 | now runs v0.9.2 |\n",
                         "- 4 mounts on bao-1, unknown: two nodes have this address\n",
                         "status 200, request_id req-1\n",
-                        "- Step 2, 3 mounts: POST /v1/sys/plugins/reload/backend to"
-                                + " https://bao-0.example.com:8200, not sent.",
+                        "- Step 2, reload of 3 mounts: POST /v1/sys/plugins/reload/backend to"
+                                + " https://bao-0.example.com:8200 with `mounts` auth/corp/, ",
+                        ", not sent.",
                         "warning: Mixed versions, \"quoted\" \\| piped.")) {
             assertTrue(page.contains(part), part + "\n is not in\n" + page);
         }
@@ -271,6 +272,10 @@ class RunReportsTest {
         return Plans.changing(Example.BAO_2_7, ReloadScope.LOCAL, Pace.CAREFUL, 2);
     }
 
+    private static String result(String page) {
+        return page.lines().filter(line -> line.startsWith("**")).findFirst().orElseThrow();
+    }
+
     private static String notVerified(RecordedCalls told) {
         String page = render(closed(told), ReportFormat.MARKDOWN);
         return page.substring(page.indexOf("## Not verified"), page.indexOf("## Requests"));
@@ -293,7 +298,6 @@ class RunReportsTest {
                         .read(Plans.NEW)
                         .probed(RecordedCalls.SERVES);
         assertTrue(notVerified(verified).contains("Other nodes, if there are any: "));
-        assertFalse(notVerified(verified).contains("None."), notVerified(verified));
     }
 
     @Test
@@ -314,10 +318,11 @@ class RunReportsTest {
                         .step(0, RecordedCalls.DONE)
                         .serving(Plans.NEW)
                         .inspected();
-        assertTrue(notVerified(onVault).contains("bao-1, bao-2 need docs"), notVerified(onVault));
-        assertTrue(
-                notVerified(verified).contains("None. Every mount was verified on bao-0."),
-                notVerified(verified));
+        String vault = render(closed(onVault), ReportFormat.MARKDOWN);
+        assertTrue(result(vault).contains("bao-1, bao-2 need docs"), vault);
+        String whole = render(closed(verified), ReportFormat.MARKDOWN);
+        assertTrue(result(whole).startsWith("**verified**"), whole);
+        assertFalse(whole.contains("## Not verified") || whole.contains("doesn’t show"), whole);
         RecordedCalls refused = new RecordedCalls(twoMounts()).step(0, RecordedCalls.REFUSED);
         assertTrue(notVerified(refused).contains("not reloaded: its request was refused"));
         assertTrue(notVerified(refused).contains("not reloaded: its request was not sent"));
@@ -335,7 +340,7 @@ class RunReportsTest {
                         .sent(0)
                         .stopped(ReloadEvent.Cause.CRASH, "Reseat ended.");
         for (RecordedCalls told : List.of(refused, failed, crash)) {
-            assertFalse(notVerified(told).contains("None."), notVerified(told));
+            assertTrue(notVerified(told).contains("1 mount on bao-0"), notVerified(told));
         }
     }
 

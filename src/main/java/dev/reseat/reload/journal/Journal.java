@@ -163,5 +163,10 @@ public interface Journal extends AutoCloseable {
             Verdict.Detail detail,
             String note,
             String versions,
-            String scope) {}
+            String scope) {
+        /// Returns the changes of versions, unless the run's name has them.
+        public String furtherVersions() {
+            return what.contains(versions) ? "" : versions;
+        }
+    }
 }

@@ -4,14 +4,11 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.execute.CheckAgain;
 import dev.reseat.reload.journal.Journal;
-import dev.reseat.reload.state.Cells;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
-import dev.reseat.reload.state.UnnamedFailure;
-import dev.reseat.reload.verdict.FailedChange;
+import dev.reseat.reload.verdict.Headline;
 import dev.reseat.reload.verdict.PlainSuccess;
-import dev.reseat.text.Plurals;
 import dev.reseat.ui.text.BadgeText;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
@@ -33,29 +30,17 @@ public final class VerdictBadge {
 
     /// Returns the badge of a run, also if it has no verdict.
     public static BadgeText of(ReloadRun run, Optional<PlainSuccess> plain) {
-        if (plain.equals(Optional.of(PlainSuccess.RELOADED))) {
-            return new BadgeText(
-                    CellStatus.DONE.word(), CellStatus.DONE.tone(), reloaded(run) + ".");
+        if (run.verdict().isEmpty()) {
+            return none();
         }
-        BadgeText stored = run.verdict().map(VerdictBadge::of).orElseGet(VerdictBadge::none);
-        return onlyFailed(run)
-                ? new BadgeText(CellStatus.FAILED.word(), CellStatus.FAILED.tone(), stored.why())
+        String word = Headline.word(run, run.verdict().get(), plain);
+        if (plain.equals(Optional.of(PlainSuccess.RELOADED))) {
+            return new BadgeText(word, CellStatus.DONE.tone(), Headline.outcome(run, plain) + ".");
+        }
+        BadgeText stored = of(run.verdict().get());
+        return Headline.onlyFailed(run)
+                ? new BadgeText(word, CellStatus.FAILED.tone(), stored.why())
                 : stored;
-    }
-
-    /// Returns true for a *partial* run of which nothing is known but the server's error.
-    private static boolean onlyFailed(ReloadRun run) {
-        Cells.Counts cells = run.cells().counts();
-        return run.verdict().filter(v -> v.word() == Verdict.Word.PARTIAL).isPresent()
-                && cells.verified() + cells.unverified() == 0
-                && !UnnamedFailure.all(run).isEmpty();
-    }
-
-    private static String reloaded(ReloadRun run) {
-        return Messages.text(
-                "run.reloaded",
-                Plurals.of(run.plan().mounts().size(), "mount"),
-                Plurals.of(run.nodes().size(), "node"));
     }
 
     /// Returns the badge of a run that is still open.
@@ -72,7 +57,7 @@ public final class VerdictBadge {
         return run.checkedAgain()
                 .filter(_ -> !checkKeepsHeadline(run))
                 .map(check -> checked(run, check))
-                .orElseGet(() -> atEnd(run, plain));
+                .orElseGet(() -> Headline.outcome(run, plain));
     }
 
     /// Returns true if a later check had no mount to ask, and has learned nothing about a connection.
@@ -93,14 +78,7 @@ public final class VerdictBadge {
 
     /// Says what a reload did, without a period. Empty before its verdict.
     public static String atEnd(ReloadRun run, Optional<PlainSuccess> plain) {
-        return plain.map(kind ->
-                        switch (kind) {
-                            case RELOADED -> reloaded(run);
-                            case ACCEPTED -> Messages.text("run.accepted");
-                        })
-                .or(() -> FailedChange.of(run).map(FailedChange::outcome))
-                .or(() -> run.verdict().map(v -> sentences(v)[0]))
-                .orElse("");
+        return Headline.outcome(run, plain);
     }
 
     private static String checked(ReloadRun run, ReloadEvent.CheckedAgain check) {
@@ -116,12 +94,6 @@ public final class VerdictBadge {
                 check.allWell()
                         ? "run.well"
                         : check.looked() == 0 ? "run.unchecked" : "run.well.partly");
-    }
-
-    /// Returns the verdict's first sentence without its period, and the rest.
-    public static String[] sentences(Verdict verdict) {
-        String[] parts = verdict.sentence().strip().split("\\.(\\s+|$)", 2);
-        return new String[] {parts[0], parts.length > 1 ? parts[1].strip() : ""};
     }
 
     public static Tone tone(Verdict.Word word, Verdict.Detail detail) {

@@ -9,6 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.SampleCluster;
+import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.memory.FollowUp;
+import dev.reseat.reload.memory.NextStep;
 import dev.reseat.ui.reload.model.ReloadState;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
@@ -151,14 +154,53 @@ class ConfirmingTest {
     }
 
     @Test
-    void theTicketIsInTheReportAndStaysForTheNextReload() {
+    void theTicketIsInTheReportAndEndsWithItsRun() {
         desk.review(Environment.LOCAL, CORP);
         desk.model.noteProperty().set("CHG-7");
         desk.model.send("");
         assertEquals("CHG-7", desk.runs.started().getFirst().origin().note());
         desk.runs.sent(0).done(0).closed();
+        desk.model.done();
+        desk.selection.set(List.of(CORP));
+        desk.model.review();
+        assertEquals("", desk.model.noteProperty().get());
+    }
+
+    @Test
+    void aTypedTicketOutlastsACancelButNotAnotherSelectionOrConnection() {
+        desk.review(Environment.LOCAL, CORP);
+        desk.model.noteProperty().set("CHG-7");
+        desk.model.cancel();
+        desk.model.review();
         assertEquals("CHG-7", desk.model.noteProperty().get());
+        desk.model.cancel();
+        desk.selection.set(List.of(PlanningDesk.CI));
+        assertEquals("", desk.model.noteProperty().get());
+        desk.model.noteProperty().set("CHG-8");
         desk.disconnect();
+        assertEquals("", desk.model.noteProperty().get());
+    }
+
+    @Test
+    void onlyANextStepOfARunTakesOverItsTicket() {
+        desk.review(Environment.LOCAL, CORP, PlanningDesk.PARTNERS);
+        desk.model.noteProperty().set("CHG-7");
+        desk.model.send("");
+        desk.refuse();
+        FollowUp next = desk.model.nextSteps().of(desk.runs.run(), true).offers().getFirst().step();
+
+        desk.model.follow(next);
+        desk.model.review();
+        assertEquals("CHG-7", desk.model.noteProperty().get());
+
+        desk.model.cancel();
+        desk.model.follow(
+                new NextStep(
+                        NextStep.Kind.HEAL,
+                        List.of(PlanningDesk.CI),
+                        ReloadScope.LOCAL,
+                        List.of(),
+                        null));
         assertEquals("", desk.model.noteProperty().get());
     }
 

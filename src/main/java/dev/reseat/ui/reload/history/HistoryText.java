@@ -72,14 +72,14 @@ public record HistoryText(Clock clock) {
                 run.note(),
                 when(run.begunAt()),
                 place(run.where(), List.of()),
-                run.versions());
+                run.furtherVersions());
     }
 
     /// Formats `Global · v0.9.1 → v0.9.2 · Ticket: CHG-4711`.
     static String how(Journal.Summary run) {
         String ticket =
                 run.note().isEmpty() ? "" : Messages.text("past.ticket") + ": " + run.note();
-        return joined(" · ", run.scope(), run.versions(), ticket);
+        return joined(" · ", run.scope(), run.furtherVersions(), ticket);
     }
 
     private static String joined(String between, String... parts) {

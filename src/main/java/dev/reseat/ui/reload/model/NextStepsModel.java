@@ -2,6 +2,7 @@ package dev.reseat.ui.reload.model;
 
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.Recommendation;
+import dev.reseat.reload.memory.FollowUp;
 import dev.reseat.reload.memory.RunSeries;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
@@ -125,6 +126,12 @@ public final class NextStepsModel {
             return Optional.of(listed.get().best());
         }
         return Optional.empty();
+    }
+
+    /// Returns the ticket of the run whose list has a step. Empty for any other step.
+    String ticketFor(FollowUp step) {
+        boolean offered = listed.get().offers().stream().anyMatch(o -> o.step().equals(step));
+        return offered ? asked.map(q -> q.run().plan().origin().note()).orElse("") : "";
     }
 
     /// Returns [RunSeries#nodesLeft] for the newest list.

@@ -113,6 +113,7 @@ public final class ReloadModel {
                 .mountsProperty()
                 .addListener((_, _, now) -> {
                     options.selected(now);
+                    note.set("");
                     plan();
                 });
         snapshots
@@ -199,6 +200,7 @@ public final class ReloadModel {
     public void clear() {
         selection.clear();
         options.reset();
+        note.set("");
         plan();
     }
 
@@ -208,6 +210,7 @@ public final class ReloadModel {
             state.set(new ReloadState.Nothing());
             selection.clear();
             options.change(target);
+            note.set("");
             plan();
         }
     }
@@ -342,7 +345,7 @@ public final class ReloadModel {
                 });
     }
 
-    /// The ticket or reason that reports name. Stays for the next reload, which often belongs to the same change.
+    /// The ticket or reason that reports name. It ends with its run or selection, and only a next step of a run takes it over.
     public StringProperty noteProperty() {
         return note;
     }
@@ -388,6 +391,7 @@ public final class ReloadModel {
         if (state.get() instanceof ReloadState.Starting) {
             // from now on, a selection is for the next plan
             selection.drop(taken);
+            note.set("");
         }
         shown.set(Optional.of(now));
         state.set(now.over() ? new ReloadState.Ended(now) : new ReloadState.Running(now));
@@ -437,6 +441,7 @@ public final class ReloadModel {
             options.reset();
         }
         selection.set(mounts);
+        note.set("");
         plan();
     }
 
@@ -481,6 +486,7 @@ public final class ReloadModel {
             return;
         }
         ReloadChoice wanted = ChoiceBuilder.of(step, ChoiceBuilder.USUAL_PACE);
+        String ticket = nextSteps.ticketFor(step);
         state.set(new ReloadState.Nothing());
         if (wanted.target() instanceof ReloadTarget.OfMounts(var mounts)) {
             selection.set(mounts);
@@ -492,6 +498,7 @@ public final class ReloadModel {
             selection.clear();
             options.change(wanted.target());
         }
+        note.set(ticket);
         if (recommended) {
             assessmentProperty()
                     .get()

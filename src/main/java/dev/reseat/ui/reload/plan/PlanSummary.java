@@ -98,27 +98,13 @@ public final class PlanSummary {
 
     /// Names a run, with the same words before and after its end: `Move of ledger to v1.1.0`.
     public static String run(ReloadPlan plan) {
-        List<String> plugins = plan.plugins();
-        if (plugins.isEmpty()) {
+        if (plan.mounts().isEmpty()) {
             return plan.choice().target() instanceof ReloadTarget.Connections
                     ? action(plan)
                     : RunName.of(plan);
         }
-        String what =
-                plugins.size() == 1 ? plugins.getFirst() : Plurals.of(plugins.size(), "plugin");
-        List<Step.SetVersion> pins = pinSteps(plan);
-        if (plugins.size() == 1 && pins.size() == 1) {
-            return aboutPin(
-                    plan,
-                    pins.getFirst(),
-                    "run.title.pin",
-                    "run.title.pin.move",
-                    "run.title.unpin");
-        }
-        String version = plan.choice().version();
-        return version == null
-                ? Messages.text("run.title", what)
-                : Messages.text("run.title.move", what, version);
+        return RunName.move(plan)
+                .orElseGet(() -> Messages.text("run.title", RunName.subject(plan)));
     }
 
     /// Says what clients notice. Mounts of one external plugin can share a process, which the reload of any of them ends.
@@ -226,29 +212,18 @@ public final class PlanSummary {
 
     /// Returns true if the plan changes a pin, which reaches beyond its mounts.
     static boolean pins(ReloadPlan plan) {
-        return !pinSteps(plan).isEmpty();
-    }
-
-    public static List<Step.SetVersion> pinSteps(ReloadPlan plan) {
-        return steps(plan, Step.SetVersion.class).stream().filter(Step.SetVersion::pin).toList();
+        return !Step.SetVersion.pinsOf(plan).isEmpty();
     }
 
     /// Says that a step has set, moved or removed a pin.
     public static String pinChanged(ReloadPlan plan, Step.SetVersion step) {
-        return aboutPin(plan, step, "run.pin.set", "run.pin.moved", "run.pin.removed");
-    }
-
-    /// Formats one of three messages with the plugin, its new pin and its former one.
-    private static String aboutPin(
-            ReloadPlan plan, Step.SetVersion step, String set, String moved, String removed) {
         PlannedMount mount = plan.mounts().get(step.mount());
-        String key = moved;
-        if (step.version().isEmpty()) {
-            key = removed;
-        } else if (mount.pinned().isEmpty() || mount.pinned().equals(step.version())) {
-            key = set;
-        }
-        return Messages.text(key, mount.plugin(), step.version(), mount.pinned());
+        String key = step.movesPin(plan) ? "run.pin.moved" : "run.pin.set";
+        return Messages.text(
+                step.version().isEmpty() ? "run.pin.removed" : key,
+                mount.plugin(),
+                step.version(),
+                mount.pinned());
     }
 
     private static <T extends Step> List<T> steps(ReloadPlan plan, Class<T> kind) {

@@ -6,6 +6,7 @@ import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Remark;
 import dev.reseat.reload.ScopeText;
+import dev.reseat.reload.Step;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.adviser.Recommendation;
 import dev.reseat.reload.journal.Journal;
@@ -18,6 +19,7 @@ import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.StepReports;
 import dev.reseat.reload.state.UnnamedFailure;
 import dev.reseat.reload.verdict.FailedChange;
+import dev.reseat.reload.verdict.Headline;
 import dev.reseat.text.Plurals;
 import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.kit.card.TextLine;
@@ -194,7 +196,7 @@ final class RunCards {
         if (!now.view().over() || run.mountsNotTouched() == plan.mounts().size()) {
             return "";
         }
-        return PlanSummary.pinSteps(plan).stream()
+        return Step.SetVersion.pinsOf(plan).stream()
                 .filter(step -> run.answer(step.number()).orElse(null) instanceof Answer.Done)
                 .map(step -> PlanSummary.pinChanged(plan, step))
                 .collect(Collectors.joining(" "));
@@ -205,15 +207,11 @@ final class RunCards {
         if (now.view().plain().isEmpty() || run.checkedAgain().isPresent()) {
             return limit;
         }
-        if (now.view().reloaded()) {
-            return (Messages.text("run.reloaded.why", run.nodes().size(), plan.mounts().size())
-                            + " "
-                            + limit)
-                    .strip();
+        if (!now.view().reloaded() && limit.isEmpty()) {
+            // the notes have the whole verdict
+            return "";
         }
-        // the sentence above is then about the verified mounts only
-        boolean partly = run.verdict().orElseThrow().detail() == Verdict.Detail.PARTLY_VERIFIED;
-        return partly && !limit.isEmpty() ? Messages.text("run.accepted.why") + " " + limit : limit;
+        return (Headline.seen(run, now.view().plain().get()) + " " + limit).strip();
     }
 
     /// Returns the actions that aren't recommended. They stand below the mounts.
@@ -307,7 +305,7 @@ final class RunCards {
         }
         if (now.view().over()) {
             return checkAddsNothing()
-                    ? VerdictBadge.atEnd(run, now.view().plain())
+                    ? Headline.outcome(run, now.view().plain())
                     : now.view().headline();
         }
         if (now.past()) {
@@ -393,7 +391,7 @@ final class RunCards {
         ReloadRun ended = run.atVerdict();
         Damage then = Damage.ofCellsAndSurvey(ended);
         ConnectionResults closed = ConnectionResults.of(ended);
-        String first = VerdictBadge.atEnd(ended, now.view().plain());
+        String first = Headline.outcome(ended, now.view().plain());
         if (first.equals(closed.downSentence())) {
             first = closed.formerly();
         }
@@ -415,10 +413,10 @@ final class RunCards {
                         && damage.none()
                         && !plan.mounts().isEmpty()
                         && verdict.word() == Verdict.Word.PARTIAL;
-        String rest = old || !limit.isEmpty() ? "" : VerdictBadge.sentences(verdict)[1];
+        String rest = old || !limit.isEmpty() ? "" : verdict.furtherSentences();
         if (now.view().plain().isPresent() && !now.view().reloaded()) {
             // the title doesn't say that the mounts respond
-            rest = (VerdictBadge.sentences(verdict)[0] + ". " + rest).strip();
+            rest = (verdict.firstSentence() + ". " + rest).strip();
         }
         String beside = verdict.besideWithout(this::hasOwnCard);
         return ((titleShowsDamage ? withoutDamage(verdict) : rest) + " " + beside).strip();

@@ -32,6 +32,8 @@ import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
 
 /// Registers a new version of a plugin, so that mounts can move to it. Plans and sends it like a reload. If the
 /// server's configuration declares the plugin, sends nothing and waits for the version.
@@ -55,6 +57,8 @@ public final class NewVersionModel {
 
     /// True while the user accepts that the form erases the version's environment variables.
     private final BooleanProperty erases = new SimpleBooleanProperty();
+
+    private final StringProperty ticket = new SimpleStringProperty("");
 
     /// Counts how often the dialog was opened or closed, so that a late answer is dropped.
     private int shown;
@@ -121,6 +125,7 @@ public final class NewVersionModel {
     private void show(Optional<Subject> next) {
         awaited = Optional.empty();
         erases.set(false);
+        ticket.set("");
         step.set(new Step.Editing(""));
         release.clear();
         shown++;
@@ -234,6 +239,11 @@ public final class NewVersionModel {
         return erases;
     }
 
+    /// The ticket or reason that the registration's report names. Each dialog begins without one.
+    StringProperty ticketProperty() {
+        return ticket;
+    }
+
     Optional<Connection> connection() {
         return connection.get();
     }
@@ -254,7 +264,7 @@ public final class NewVersionModel {
         Set<HistoryCheck.Code> accepted =
                 erases.get() ? Set.of(HistoryCheck.Code.VARIABLES_DROPPED) : Set.of();
         return plan(form)
-                .map(plan -> Approval.of(plan).named(typed).despite(accepted))
+                .map(plan -> Approval.of(plan).named(typed).despite(accepted).noted(ticket.get()))
                 .filter(a -> session.get().filter(on -> allows(on, a)).isPresent());
     }
 

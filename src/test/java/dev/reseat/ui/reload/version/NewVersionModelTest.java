@@ -94,6 +94,16 @@ class NewVersionModelTest {
     }
 
     @Test
+    void aRegistrationHasItsTicketAndTheNextDialogNone() {
+        model.ticketProperty().set("CHG-7");
+        model.register(form("v1.0.0", SUM, "sso"), "");
+
+        assertEquals("CHG-7", runs.started().getFirst().origin().note());
+        model.close();
+        assertEquals("", model.ticketProperty().get());
+    }
+
+    @Test
     void aRegisteredVersionClosesTheDialogAndIsPassedOn() {
         VersionForm form = form("v1.0.0", SUM, "sso");
         model.register(form, "");
