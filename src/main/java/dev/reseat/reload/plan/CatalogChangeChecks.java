@@ -20,7 +20,7 @@ import java.util.Optional;
 /// Checks a change of the plugin catalog before it is sent.
 record CatalogChangeChecks(Assessment assessment, CheckList found) {
     void add(ReloadTarget.CatalogEntry entry) {
-        Optional<String> forbidden = CatalogGuard.forbids(entry, traits(), catalog());
+        Optional<String> forbidden = CatalogGuard.forbids(entry, assessment.snapshot());
         if (forbidden.isPresent()) {
             found.stop(Code.CATALOG_CHANGE_FORBIDDEN, forbidden.get());
             return;
@@ -55,7 +55,7 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
                                 entry.label(),
                                 read
                                         ? "like this"
-                                        : "with this sha256, and your token may not read its file name and arguments"));
+                                        : "with this sha256, but Reseat couldn’t read its file name and arguments"));
     }
 
     private ServerTraits traits() {

@@ -4,6 +4,7 @@ import dev.reseat.reload.ReloadTarget.CatalogEntry;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.snapshot.Capabilities;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.Optional;
 
@@ -15,16 +16,32 @@ public final class CatalogGuard {
     /// Returns why a change must not be sent, as sentences. Empty if nothing that is known forbids it.
     public static Optional<String> forbids(
             CatalogEntry entry, ServerTraits traits, Optional<Catalog> catalog) {
+        return forbids(entry, traits, catalog, false);
+    }
+
+    /// Asks with a snapshot. For a token with limited uses, that has no single entries.
+    static Optional<String> forbids(CatalogEntry entry, ClusterSnapshot snapshot) {
+        return forbids(
+                entry, snapshot.traits(), snapshot.catalog().known(), snapshot.limitedToken());
+    }
+
+    private static Optional<String> forbids(
+            CatalogEntry entry,
+            ServerTraits traits,
+            Optional<Catalog> catalog,
+            boolean limitedToken) {
         if (!entry.removes() && !traits.hasVersions()) {
             return Optional.of(
                     ("%s keeps no versions of plugins, so this would overwrite the only entry of %s,"
                                     + " with its arguments and environment.")
                             .formatted(traits.label(), entry.name()));
         }
-        return catalog.filter(_ -> traits.declaresPlugins()).flatMap(c -> declared(entry, c));
+        return catalog.filter(_ -> traits.declaresPlugins())
+                .flatMap(c -> declared(entry, c, limitedToken));
     }
 
-    private static Optional<String> declared(CatalogEntry entry, Catalog catalog) {
+    private static Optional<String> declared(
+            CatalogEntry entry, Catalog catalog, boolean limitedToken) {
         Optional<Plugin> same =
                 catalog.row(entry.type(), entry.name(), entry.build().version())
                         .filter(p -> !p.builtin());
@@ -42,12 +59,15 @@ public final class CatalogGuard {
                     entry.removes()
                             ? "it would come back at the next restart"
                             : "registering it would leave the cluster without an active node later";
-            String path = Capabilities.entry(entry.type(), entry.name());
+            String cure =
+                    limitedToken
+                            ? "Use a token without a limit of uses, because Reseat spends none on single entries."
+                            : "Reading needs read and sudo on %s, and its file on the active node."
+                                    .formatted(Capabilities.entry(entry.type(), entry.name()));
             return Optional.of(
                     ("%s is in the catalog, and Reseat couldn’t read whether the server’s configuration declares it."
-                                    + " If so, %s."
-                                    + " Reading needs read and sudo on %s, and its file on the active node.")
-                            .formatted(entry.label(), harm, path));
+                                    + " If so, %s. %s")
+                            .formatted(entry.label(), harm, cure));
         }
         if (entry.removes()) {
             return Optional.empty();

@@ -24,11 +24,14 @@ import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.SimulatedRun;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.execute.RunExecution;
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.EntrySource;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.TokenFacts;
 import dev.reseat.vault.traits.Product;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.List;
@@ -83,6 +86,22 @@ class CatalogGuardTest {
                 plan(BAO_2_7, REGISTER, catalog(SECOND, DECLARED_FILE)), "without an active node");
         assertStops(
                 plan(BAO_2_7, REMOVE, catalog(SECOND, DECLARED_IMAGE)), "Remove its plugin block");
+    }
+
+    @Test
+    void aTokenWithLimitedUsesIsToldOfItsLimitAndNotOfRights() {
+        TokenFacts limited = new TokenFacts("ann", List.of("root"), null, 900, Namespace.ROOT, "");
+        ClusterSnapshot snapshot =
+                Example.snapshot(BAO_2_7, List.of(), List.of())
+                        .withCatalog(unread(SECOND))
+                        .withToken(Example.known(limited));
+        for (CatalogEntry entry : List.of(REMOVE, REGISTER)) {
+            ReloadPlan plan =
+                    Plans.of(snapshot, new ReloadChoice(entry, ReloadScope.LOCAL, Pace.CAREFUL));
+            assertStops(plan, "without a limit of uses");
+            assertFalse(says(plan, Check.Level.STOP, "sudo"));
+            assertStops(plan(BAO_2_7, entry, unread(SECOND)), "read and sudo");
+        }
     }
 
     @Test
