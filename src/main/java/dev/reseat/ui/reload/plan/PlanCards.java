@@ -220,10 +220,12 @@ public final class PlanCards {
         String commands = CopyScript.joined(helped.stream().map(Check::command).toList());
         Action copy = Action.commandsLink(id + "-copy", commands, builds);
         return checks.stream()
-                .map(c ->
-                        helped.isEmpty() || !c.equals(helped.getLast())
-                                ? new TextLine(TextLine.Mark.WARNING, c.text())
-                                : new TextLine(TextLine.Mark.WARNING, c.text(), copy))
+                .map(c -> {
+                    TextLine.Mark mark = c.warns() ? TextLine.Mark.WARNING : TextLine.Mark.MUTED;
+                    return helped.isEmpty() || !c.equals(helped.getLast())
+                            ? new TextLine(mark, c.text())
+                            : new TextLine(mark, c.text(), copy);
+                })
                 .toArray(TextLine[]::new);
     }
 
@@ -349,10 +351,9 @@ public final class PlanCards {
 
     /// Returns what nodes still need, however well the reload goes.
     public static Card lasting(String id, List<Check> checks, List<PluginBuild> builds) {
-        List<Check> calm = checks.stream().filter(c -> !c.warns()).toList();
-        return Card.section(id, "")
-                .with(warnings(id, checks.stream().filter(Check::warns).toList(), builds))
-                .with(lines(calm, c -> TextLine.muted(c.text())));
+        List<Check> gravestFirst =
+                checks.stream().sorted(Comparator.comparing(Check::level).reversed()).toList();
+        return Card.section(id, "").with(warnings(id, gravestFirst, builds));
     }
 
     private static <T> TextLine[] lines(List<T> all, Function<T, TextLine> line) {

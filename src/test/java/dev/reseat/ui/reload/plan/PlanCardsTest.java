@@ -298,6 +298,16 @@ class PlanCardsTest {
         return PlanCards.stops(plan.with(plan.origin(), stop)).orElseThrow().tone();
     }
 
+    /// Runs from before 0.9.9 have this check as a note.
+    @Test
+    void aResultOffersTheCommandsOfANoteToo() {
+        Check stored =
+                new Check(Check.Level.NOTE, Check.Code.NEEDS_FILE, List.of(), "Needs it.", "ls");
+        TextLine line = PlanCards.lasting("id", List.of(stored), List.of()).lines().getFirst();
+        assertEquals(TextLine.Mark.MUTED, line.mark());
+        assertEquals(1, line.actions().size());
+    }
+
     @Test
     void aResultRepeatsTheNoteAboutARestartCalmly() {
         List<Check> checks =
