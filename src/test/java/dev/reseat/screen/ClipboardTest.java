@@ -58,8 +58,7 @@ class ClipboardTest {
     void rowsArePastedAsASpreadsheet() {
         List<String> lines = rows(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.C);
         assertEquals(
-                "\"Path\",\"Plugin\",\"Running\",\"After reload\",\"State\",\"Accessor\"",
-                lines.getFirst());
+                "\"Path\",\"Plugin\",\"Running\",\"After reload\",\"State\"", lines.getFirst());
         assertTrue(lines.get(1).startsWith("\"auth/corp-ci/\",\"corp-sso\","), lines.get(1));
     }
 

@@ -62,8 +62,7 @@ class SavingTest {
         List<String> lines = Files.readAllLines(folder.resolve("mounts-2026-11-24.csv"));
         assertEquals(29, lines.size());
         assertEquals(
-                "\"Path\",\"Plugin\",\"Running\",\"After reload\",\"State\",\"Accessor\"",
-                lines.getFirst());
+                "\"Path\",\"Plugin\",\"Running\",\"After reload\",\"State\"", lines.getFirst());
         assertTrue(
                 lines.get(1).startsWith("\"auth/corp-ci/\",\"corp-sso\",\"v0.9.2\","),
                 lines.get(1));
