@@ -8,6 +8,7 @@ import dev.reseat.reload.Verdict;
 import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.Journal.Summary;
 import dev.reseat.reload.journal.TouchedItem;
+import dev.reseat.text.SecretPatterns;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Site;
@@ -295,7 +296,7 @@ final class JournalFile implements AutoCloseable {
                         kubernetes(row)),
                 row.getString(6),
                 row.getString(7),
-                row.getString(8),
+                SecretPatterns.redact(row.getString(8)),
                 detail(row),
                 Objects.requireNonNullElse(row.getString(10), ""),
                 versions(Objects.requireNonNullElse(row.getString(11), "")),

@@ -190,6 +190,7 @@ final class StoredJson {
                                 EnumFeature.WRITE_ENUMS_USING_TO_STRING,
                                 EnumFeature.READ_ENUMS_USING_TO_STRING)
                         .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+                        .addModule(RedactedWords.module())
                         .registerSubtypes(JsonTypeNames.ALL.toArray(NamedType[]::new));
         SEALED.forEach(type -> builder.addMixIn(type, ByKind.class));
         return builder.addMixIn(RunId.class, ValueText.class)

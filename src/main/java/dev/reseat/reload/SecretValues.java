@@ -1,9 +1,7 @@
 package dev.reseat.reload;
 
 import dev.reseat.text.HiddenCharacters;
-import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.PlannedRequest;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,9 +15,6 @@ public final class SecretValues {
     public static final SecretValues NONE = new SecretValues(Map.of());
 
     public static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{(\\w+)}");
-
-    /// Shorter values are common words, and replacing them would garble an error text.
-    private static final int SHORTEST = 4;
 
     private final Map<String, String> byName;
 
@@ -66,36 +61,6 @@ public final class SecretValues {
         }
         String quoted = PlannedRequests.quoted(HiddenCharacters.inName(value));
         return quoted.substring(1, quoted.length() - 1);
-    }
-
-    /// Removes the values from an answer, because servers quote what they can't use.
-    public Answer redact(Answer answer) {
-        return switch (answer) {
-            case Answer.Done d ->
-                    new Answer.Done(
-                            d.status(),
-                            d.requestId(),
-                            d.reloadId(),
-                            d.warnings().stream().map(this::redact).toList());
-            case Answer.Failed f -> new Answer.Failed(f.status(), redact(f.words()), f.items());
-            case Answer.Refused r -> new Answer.Refused(r.status(), redact(r.words()), r.proof());
-            case Answer.Lost l -> new Answer.Lost(redact(l.why()));
-        };
-    }
-
-    private String redact(String words) {
-        String safe = words;
-        // One value can begin with another, so the longest come first.
-        List<Map.Entry<String, String>> longestFirst =
-                byName.entrySet().stream()
-                        .sorted(Comparator.comparingInt(v -> -v.getValue().length()))
-                        .toList();
-        for (Map.Entry<String, String> v : longestFirst) {
-            if (v.getValue().length() >= SHORTEST) {
-                safe = safe.replace(v.getValue(), placeholder(v.getKey()));
-            }
-        }
-        return safe;
     }
 
     @Override

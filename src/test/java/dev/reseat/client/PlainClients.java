@@ -22,17 +22,20 @@ import okhttp3.OkHttpClient;
 public final class PlainClients {
     public static final EnvironmentProxies PROXIES =
             new EnvironmentProxies(Map.of(), ProxySelector::getDefault);
-    public static final NetworkSetup REACH =
-            new NetworkSetup(
-                    PROXIES, new Handshakes(), List.of(), Transport.DIRECT, RequestPace.OFF);
 
     /// Shared, because each new one indexes all authorities of the system. [HttpClients] have their own connections.
     private static final OkHttpClient PLAIN = new OkHttpClient();
 
     private PlainClients() {}
 
+    /// Creates a setup of its own, because each remembers the values that it has read.
+    public static NetworkSetup network() {
+        return new NetworkSetup(
+                PROXIES, new Handshakes(), List.of(), Transport.DIRECT, RequestPace.OFF);
+    }
+
     public static HttpClients make() {
-        return HttpClients.of(PLAIN, REACH);
+        return HttpClients.of(PLAIN, network());
     }
 
     /// Creates clients whose readings wait out a rate limit.

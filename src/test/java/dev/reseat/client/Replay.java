@@ -108,7 +108,7 @@ public final class Replay implements AutoCloseable {
                         .addInterceptor(new SendOnceInterceptor())
                         .addInterceptor(this::answer)
                         .build();
-        return new HttpClients(PlainClients.REACH, reads, reads, once, once);
+        return new HttpClients(PlainClients.network(), reads, reads, once, once);
     }
 
     private Response answer(Interceptor.Chain chain) throws IOException {

@@ -19,15 +19,26 @@ public record NetworkSetup(
         Handshakes handshakes,
         Collection<String> secrets,
         Transport transport,
-        RequestPace pace) {
+        RequestPace pace,
+        LaunchValues launchValues) {
+    public NetworkSetup(
+            ProxySelector proxies,
+            Handshakes handshakes,
+            Collection<String> secrets,
+            Transport transport,
+            RequestPace pace) {
+        this(proxies, handshakes, secrets, transport, pace, new LaunchValues());
+    }
+
     /// Returns this setup for a sign-in.
     NetworkSetup unpaced() {
-        return new NetworkSetup(proxies, handshakes, secrets, transport, RequestPace.OFF);
+        return new NetworkSetup(
+                proxies, handshakes, secrets, transport, RequestPace.OFF, launchValues);
     }
 
     /// Creates a redactor for everything secret in this connection.
     public TokenRedactor redactor(@Nullable Token token) {
-        TokenRedactor redactor = new TokenRedactor(token);
+        TokenRedactor redactor = new TokenRedactor(token, launchValues);
         for (String secret : secrets) {
             redactor = redactor.and(secret);
         }

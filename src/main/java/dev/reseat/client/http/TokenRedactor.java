@@ -1,19 +1,23 @@
 package dev.reseat.client.http;
 
 import dev.reseat.text.HiddenCharacters;
+import dev.reseat.text.SecretPatterns;
 import dev.reseat.vault.address.Token;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.BitSet;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Replaces tokens in server text before it is shown, stored or logged. These are this connection's own token, which a
-/// proxy or plugin may echo, and any text in token format. Parse the text first: a development token can be an ordinary
-/// word such as `root`.
+/// Replaces secrets in server text before it is shown, stored or logged. These are this connection's own token, which a
+/// proxy or plugin may echo, any text in token format, the [LaunchValues] and the [SecretPatterns]. Parse the text first:
+/// a development token can be an ordinary word such as `root`.
 public final class TokenRedactor {
-    static final String STARS = "***";
+    static final String STARS = SecretPatterns.STARS;
+
+    private static final String CUT = "… (cut)";
 
     /// Matches these formats:
     ///
@@ -26,30 +30,25 @@ public final class TokenRedactor {
                             + "|\\b[sr]\\.[A-Za-z0-9]{24}(?:\\.[A-Za-z0-9]{4,8})?(?![A-Za-z0-9])"
                             + "|\\bb\\.[A-Za-z0-9_-]{60,}");
 
-    /// Matches user and password of a URL. Drivers quote a URL that they can't parse, often because of `/` or `@` in the password.
-    private static final Pattern USER_INFO =
-            Pattern.compile("(?<=://)[^\\s/:\"]{0,256}+:(?!\\d{1,5}/)[^\\s\"]{1,256}(?=@)");
-
-    /// Matches user and password of MySQL's `user:password@tcp(host)`.
-    private static final Pattern BEFORE_TCP =
-            Pattern.compile("(?<![^\\s\"'])[^\\s/:\"']{1,256}+:[^\\s\"]{1,256}(?=@(tcp|unix)\\()");
-
-    private static final Pattern PASSWORD =
-            Pattern.compile("(?i)(password=|pwd=)(?:'[^']{0,256}'|\"[^\"\\s]{1,256}\"|[^\\s\"`]+)");
-
     /// Shortest own secret to look for in names, in characters.
     private static final int SHORTEST = 12;
 
     /// Longest text to show or store, in characters.
-    private static final int LONGEST = 16 * 1024;
+    static final int LONGEST = 16 * 1024;
 
     private final List<String> secrets;
+    private final LaunchValues launchValues;
 
     public TokenRedactor(@Nullable Token token) {
-        this(token == null ? Stream.empty() : Stream.of(token.reveal()));
+        this(token, new LaunchValues());
     }
 
-    private TokenRedactor(Stream<String> secrets) {
+    TokenRedactor(@Nullable Token token, LaunchValues launchValues) {
+        this(token == null ? Stream.empty() : Stream.of(token.reveal()), launchValues);
+    }
+
+    private TokenRedactor(Stream<String> secrets, LaunchValues launchValues) {
+        this.launchValues = launchValues;
         this.secrets =
                 secrets.flatMap(s -> Stream.of(s, URLEncoder.encode(s, StandardCharsets.UTF_8)))
                         .filter(s -> !s.isEmpty())
@@ -62,15 +61,28 @@ public final class TokenRedactor {
     }
 
     public TokenRedactor and(String secret) {
-        return new TokenRedactor(Stream.concat(secrets.stream(), Stream.of(secret.strip())));
+        return new TokenRedactor(
+                Stream.concat(secrets.stream(), Stream.of(secret.strip())), launchValues);
     }
 
-    /// Redacts tokens and the passwords in connection strings, and shows hidden characters.
+    /// Returns the values that all redactors of this connection share.
+    public LaunchValues launchValues() {
+        return launchValues;
+    }
+
+    /// Redacts secrets, and shows hidden characters.
     public String out(String text) {
-        String safe = TOKENS.matcher(without(text, 1)).replaceAll(STARS);
-        safe = USER_INFO.matcher(safe).replaceAll(STARS);
-        safe = BEFORE_TCP.matcher(safe).replaceAll(STARS);
-        return HiddenCharacters.inText(PASSWORD.matcher(safe).replaceAll("$1" + STARS));
+        // Each search gets the original, because stars in one part of a secret could hide the rest
+        // from it.
+        BitSet secret = launchValues.find(text);
+        secret.or(SecretPatterns.find(text));
+        for (String own : secrets) {
+            for (int at = text.indexOf(own); at >= 0; at = text.indexOf(own, at + own.length())) {
+                secret.set(at, at + own.length());
+            }
+        }
+        TOKENS.matcher(text).results().forEach(token -> secret.set(token.start(), token.end()));
+        return HiddenCharacters.inText(SecretPatterns.redact(text, secret));
     }
 
     /// Skips secrets as short as a word, because they can be a legitimate part of a name.
@@ -78,19 +90,19 @@ public final class TokenRedactor {
         if (name.length() < SHORTEST) {
             return name;
         }
-        String without = without(name, SHORTEST);
+        String without = withoutLongSecrets(name);
         return without.indexOf('.') < 0 ? without : TOKENS.matcher(without).replaceAll(STARS);
     }
 
-    private String without(String text, int shortest) {
+    private String withoutLongSecrets(String text) {
         String without = text;
         for (String secret : secrets) {
-            without = secret.length() < shortest ? without : without.replace(secret, STARS);
+            without = secret.length() < SHORTEST ? without : without.replace(secret, STARS);
         }
         return without;
     }
 
-    /// Redacts tokens and shortens the text for display and storage.
+    /// Redacts secrets and shortens the text for display and storage.
     public String fit(String words) {
         return cut(out(words), LONGEST);
     }
@@ -101,6 +113,10 @@ public final class TokenRedactor {
             return words;
         }
         int end = Character.isHighSurrogate(words.charAt(longest - 1)) ? longest - 1 : longest;
-        return words.substring(0, end) + "… (cut)";
+        return words.substring(0, end) + CUT;
+    }
+
+    static String withoutCutMark(String words) {
+        return words.endsWith(CUT) ? words.substring(0, words.length() - CUT.length()) : words;
     }
 }

@@ -65,7 +65,8 @@ public final class MountTableReader {
             }
             return ofToken()
                     .<Part<List<Mount>>>map(both ->
-                            new Part.Partial<>(accessible.apply(both), clock.instant(), denied))
+                            new Part.Partial<>(
+                                    remembered(accessible.apply(both)), clock.instant(), denied))
                     .orElseGet(() -> PartReader.unreadable(u));
         }
     }
@@ -73,7 +74,13 @@ public final class MountTableReader {
     private List<Mount> table(String path, Function<String, MountPath> toPath)
             throws RequestFailedException {
         ReadRequest q = ReadRequest.get(at.get(), path).in(namespace);
-        return list(q, p -> MountTableParser.of(p, toPath));
+        return remembered(list(q, p -> MountTableParser.of(p, toPath)));
+    }
+
+    /// Tells the redactor the mounts' options, which a plugin's error can quote.
+    private List<Mount> remembered(List<Mount> mounts) {
+        mounts.forEach(client.redactor().launchValues()::addMount);
+        return mounts;
     }
 
     private <T> T list(ReadRequest q, Function<JsonParser, T> reading)

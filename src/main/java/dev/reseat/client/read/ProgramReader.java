@@ -37,6 +37,7 @@ public final class ProgramReader {
             throw new RequestFailedException(
                     new VaultFailure.NotFound(question.tried(), "the row names no program"));
         }
+        client.redactor().launchValues().addEntry(row);
         return new PluginProgram(
                 command,
                 ReadResponse.texts(row.path("args")),

@@ -141,10 +141,9 @@ public record RawJsonReader(
             JsonNode read = reading.read(ReadRequest.get(at, path));
             // Only catalog rows have this field.
             boolean declarative = read.path("declarative").asBoolean(false);
-            RedactedJson fit = RedactedJson.of(read);
-            String json = client.redactor().out(fit.json());
+            RedactedJson fit = RedactedJson.of(read, client.redactor());
             return new RawJson(
-                    asked, new Part.Known<>(json, clock.instant()), fit.paths(), declarative);
+                    asked, new Part.Known<>(fit.json(), clock.instant()), fit.paths(), declarative);
         } catch (RequestFailedException u) {
             return new RawJson(asked, PartReader.unreadable(u), List.of());
         }

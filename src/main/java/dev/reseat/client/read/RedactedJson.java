@@ -1,5 +1,6 @@
 package dev.reseat.client.read;
 
+import dev.reseat.client.http.TokenRedactor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -10,6 +11,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /// Formats a server's object for display without values that may be secrets:
 ///
@@ -27,14 +29,33 @@ record RedactedJson(String json, List<String> paths) {
     private static final DefaultIndenter INDENT = new DefaultIndenter("  ", "\n");
     private static final JsonMapper JSON = new JsonMapper();
 
-    static RedactedJson of(JsonNode object) {
-        JsonNode copy = object.deepCopy();
+    static RedactedJson of(JsonNode object, TokenRedactor redactor) {
+        JsonNode copy = redacted(object, redactor);
         List<String> paths = new ArrayList<>();
         withhold("", copy, paths);
         DefaultPrettyPrinter lines =
                 new DefaultPrettyPrinter().withObjectIndenter(INDENT).withArrayIndenter(INDENT);
         return new RedactedJson(
                 JSON.writer().with(lines).writeValueAsString(copy), List.copyOf(paths));
+    }
+
+    /// Copies a value, with each of its texts redacted.
+    private static JsonNode redacted(JsonNode node, TokenRedactor redactor) {
+        return switch (node) {
+            case ObjectNode object -> {
+                ObjectNode copy = object.objectNode();
+                object.forEachEntry((name, value) -> copy.set(name, redacted(value, redactor)));
+                yield copy;
+            }
+            case ArrayNode array ->
+                    array.arrayNode()
+                            .addAll(
+                                    array.valueStream()
+                                            .map(item -> redacted(item, redactor))
+                                            .toList());
+            case StringNode text -> StringNode.valueOf(redactor.out(text.asString()));
+            default -> node;
+        };
     }
 
     private static void withhold(String at, JsonNode node, List<String> paths) {

@@ -143,7 +143,12 @@ public record SnapshotReader(
                             ? read.withRights(read.rights().map(Capabilities::withOnlyGlobal))
                             : read;
             out.publish(_ -> rest);
-            Part<ExternalMounts> mounts = external.get();
+            // A probe's error can quote arguments that the same wave has read.
+            Part<ExternalMounts> mounts =
+                    external.get()
+                            .map(probed ->
+                                    caches.probes()
+                                            .redacted(probed, connection.client().redactor()));
             out.publish(s -> s.withExternal(mounts));
         }
     }

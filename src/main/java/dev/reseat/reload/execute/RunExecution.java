@@ -317,7 +317,7 @@ public final class RunExecution {
         Answer answer = new Answer.Lost("Reseat failed while it waited for the answer");
         Duration sent = clock.elapsedHere();
         try {
-            Answer told = secrets.redact(cluster.send(step.asked(), secrets.fill(step.wire())));
+            Answer told = cluster.send(step.asked(), secrets.fill(step.wire()));
             Duration took = clock.elapsedHere().minus(sent);
             answer = new RefusalCheck(cluster, recorder.run()).checked(step, told, took);
             answer = new RunningReloads(readings()).ended(step, answer, () -> watching);

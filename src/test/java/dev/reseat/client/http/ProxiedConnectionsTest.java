@@ -166,7 +166,7 @@ class ProxiedConnectionsTest {
                 })) {
             String at = socks.address().value().replace("http:", "socks5:");
             OkHttpClient proxied = new OkHttpClient.Builder().proxy(ProxyAddress.of(at)).build();
-            HttpClients usual = HttpClients.of(proxied, PlainClients.REACH);
+            HttpClients usual = HttpClients.of(proxied, PlainClients.network());
             OkHttpClient watched =
                     usual.reload()
                             .newBuilder()

@@ -169,7 +169,7 @@ class ReloadSenderTest {
                                 new ClientIdentity(null, List.of(), new Handshakes()),
                                 new Handshakes(),
                                 new OkHttpClient()),
-                        PlainClients.REACH);
+                        PlainClients.network());
 
         Answer answer = Reloads.line(https, clients).send(https, Reloads.mounts(), () -> false);
 

@@ -38,7 +38,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -102,20 +101,6 @@ class CatalogChangeTest {
     }
 
     @Test
-    void aServerThatQuotesAValueDoesNotPutItIntoTheHistory() throws Exception {
-        ReloadPlan plan = plan(entry(NEW));
-        ScriptedCluster cluster =
-                stage.cluster(plan)
-                        .answers(new Answer.Failed(500, "bad env " + SECRET, List.of()))
-                        .programs((_, _) -> listed(OLD));
-
-        Verdict verdict = run(plan, cluster);
-
-        assertEquals(Verdict.Word.FAILED, verdict.word());
-        assertEquals("docs v2.0.0 wasn’t registered: bad env ${HTTPS_PROXY}.", verdict.sentence());
-    }
-
-    @Test
     void aKnownFailureIsToldWithItsCure() throws Exception {
         ReloadPlan plan = plan(entry(NEW));
         String words = "error while validating the command path: lstat /p/docs-2: no such file";
@@ -133,16 +118,6 @@ class CatalogChangeTest {
                         .endsWith(
                                 "so that /p/docs-2 exists. If there are other nodes, check them for the same cause."),
                 verdict.beside());
-    }
-
-    @Test
-    void aValueThatBeginsWithAnotherOneIsRemovedWhole() {
-        Map<String, String> values = new HashMap<>();
-        IntStream.range(4, 20)
-                .forEach(i -> values.put("V" + i, "abcdefghijklmnopqrst".substring(0, i)));
-        Answer quoted = new Answer.Lost("abcdefghijklmnopqrs");
-
-        assertEquals(new Answer.Lost("${V19}"), SecretValues.of(List.of(), values).redact(quoted));
     }
 
     @Test

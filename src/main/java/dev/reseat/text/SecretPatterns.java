@@ -1,0 +1,168 @@
+package dev.reseat.text;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Finds secrets in an error by their form: logins, named passwords, JWTs and bearer tokens.
+///
+/// A redacted text stays as it is when it is redacted again, because stored runs pass here each time that they are read.
+/// Each repetition is possessive, and ends at a limit or before the next possible match. So the time is linear.
+public final class SecretPatterns {
+    public static final String STARS = "***";
+
+    /// Matches a colon that begins a password, and not a port.
+    private static final String COLON = ":(?!\\d{1,5}+/)";
+
+    /// Matches a character of a login that stands in a sentence.
+    private static final String IN_WORD = "(?!://)[^\\s\"@]";
+
+    /// Matches a character of a URL that Go quotes.
+    private static final String IN_QUOTES = "(?!://|\\\\?\": )[^\\n@]";
+
+    /// Matches the beginning of a word, up to a login without a scheme.
+    private static final String WORD_START = "(?<![^\\s\"])(?:[\\w.-]++=)?+['`(\\[{“]*+";
+
+    /// Matches the `@` before a host, and not before an image's digest or a Go module's version.
+    private static final String AT_HOST = "@(?!sha256:|v\\d++\\.\\d)";
+
+    private static final String PASSWORD = "(?:password|passwd|pwd|passphrase)";
+
+    private static final String SECRET_NAME =
+            "(?:%s|secret|token|secret[_-]?id|(?:api|access|account|private|secret)[_-]?key)"
+                    .formatted(PASSWORD);
+
+    /// Matches a value without quotes, unless it is a switch or redacted. Leaves the punctuation after it to the sentence.
+    private static final String BARE =
+            "(?!\\*{3}[;,&]|(?:true|false)[.,;]?(?![^\\s\"`&]))(?:[.,;:')\\]}]*+[^\\s\"`”.,;:')\\]}])++";
+
+    private static final String QUOTED =
+            "'(?:[^'\\\\\\n]|\\\\.){0,4096}+'|\"(?!: )(?:[^\"\\\\\\n]|\\\\.){1,4096}+\""
+                    + "|\\\\\"(?!: )[^\"\\n]++\"|\\{[^}\\n]{0,256}+}++";
+
+    /// Matches the words of a password after its first blank, if a connection string goes on or ends behind them.
+    private static final String MORE_WORDS =
+            "(?:(?: [^\\s=`;]{1,64}+){1,8}(?=;[\\w ]{1,32}+=|(?: \\w++=[^`]{0,256}+)?`: ))?";
+
+    /// @param sign a text in lower case that each match contains; spares most texts the search
+    /// @param pattern each of its groups is a secret
+    private record Form(String sign, Pattern pattern) {
+        Form(String sign, String pattern) {
+            this(sign, Pattern.compile(pattern, Pattern.CASE_INSENSITIVE));
+        }
+    }
+
+    private static final List<Form> FORMS =
+            List.of(
+                    // A URL's login.
+                    new Form(
+                            "@",
+                            "://([^\\s/:\"]{0,256}+" + COLON + toLastAt(IN_WORD) + ")(?!@sha256:)"),
+                    // The same with blanks, which a port or a colon and a blank rule out.
+                    new Form(
+                            "@",
+                            "://([^\\s/:\"\\[@]{0,256}+:(?!\\d{1,5}+\\b|\\s)(?:(?!: |://)[^\\n\"@]){1,128}+)(?="
+                                    + AT_HOST
+                                    + ")"),
+                    // A token in the place of a URL's user.
+                    new Form("@", "://([^\\s/:\"@]{20,}+)@"),
+                    // A URL that Go can't parse. It ends before a # in the password.
+                    new Form(
+                            "parse ",
+                            "parse \\\\?\"[\\w+]{1,32}+://(?!\\*{3}@)(?:([^/:\"\\n]{0,256}+:%s)|([^/:\"\\n\\[]{0,256}+:(?!\\d{1,5}+[\\s/\\\\\"?,])(?:%s)++))"
+                                    .formatted(toLastAt(IN_QUOTES), IN_QUOTES)),
+                    // Go takes a password for a port if /, ? or # follows.
+                    new Form(
+                            "invalid port",
+                            "invalid port \\\\?\":(?!\\d{1,5}+ ?\\\\?\")((?:(?!\\\\?\" after host).)++)"),
+                    // MySQL's driver takes a login for a network if the password has a slash.
+                    new Form("addr for network", "addr for network '([^\\s:']{0,256}+:[^\\s']++)"),
+                    // user:password@tcp(host) of MySQL, and user:password@account of Snowflake.
+                    new Form(
+                            "@",
+                            WORD_START
+                                    + "(?!arn:|(?:mailto|email|user|group|serviceAccount):[\\w.+-]++@(?![\\w.-]*snowflake)[\\w-]++\\.[\\w.-]++(?![/?]|:\\d))"
+                                    + "([^\\s/:\"]{1,256}+%s(?!//)%s)(?=%s)"
+                                            .formatted(COLON, toLastAt(IN_WORD), AT_HOST)),
+                    // Oracle's user/password@host:port, @//host and @(DESCRIPTION.
+                    new Form(
+                            "@",
+                            WORD_START
+                                    + "([\\w$#]++/(?:\"[^\"\\n]{1,256}+\"|%s))(?=%s(?://|\\(|[\\w.-]++:\\d))"
+                                            .formatted(toLastAt(IN_WORD), AT_HOST)),
+                    // Oracle's @host/service and @alias. A longer path and a Kerberos name are
+                    // none.
+                    new Form(
+                            "@",
+                            WORD_START
+                                    + "([\\w$#]++/[^\\s\"/@]++)(?=%s(?:[\\w.-]++/\\w|\\w++(?![/-]|\\.\\w)))"
+                                            .formatted(AT_HOST)),
+                    // password=value
+                    new Form(
+                            "=",
+                            "%s(?:=| = )(%s|%s%s)"
+                                    .formatted(SECRET_NAME, QUOTED, BARE, MORE_WORDS)),
+                    // A map or struct as Go prints it.
+                    new Form(":", PASSWORD + ":(?![\\\\/])(" + BARE + ")"),
+                    // JSON, also inside a quoted text.
+                    new Form(
+                            "\"",
+                            SECRET_NAME
+                                    + "(?:\" ?: ?(?:\"((?:[^\"\\\\\\n]|\\\\.)++)|(\\d++)[,}])"
+                                    + "|\\\\\" ?: ?\\\\\"((?:(?!(?<!\\\\)\\\\\").)++))"),
+                    // A JWT begins with {" in Base64.
+                    new Form("eyj", "(?<![a-z0-9])((?-i:eyJ)[\\w-]{12,}+(?:\\.[\\w-]++)*+)"),
+                    // A header's credentials.
+                    new Form(
+                            "authorization",
+                            "authorization[\\\\\":=\\[ ]{1,8}+(?-i:Basic|Bearer) ([\\w.~+/=-]++)"),
+                    // A bearer token, but no word of a sentence and no field of a challenge.
+                    new Form(
+                            "bearer ",
+                            "\\bbearer (?:token:? )?+(?!(?-i:[A-Z]?[a-z_]{1,15}+)(?:=|\\.?(?![\\w.~+/-])))"
+                                    + "(\\w(?:\\.*+[\\w~+/=-]){7,}+)"));
+
+    private SecretPatterns() {}
+
+    /// Matches up to the last `@`, because a password can have one too.
+    private static String toLastAt(String character) {
+        return "(?:%1$s)*+(?:@(?:%1$s)*+(?=@))*+(?=@)".formatted(character);
+    }
+
+    public static String redact(String text) {
+        return redact(text, find(text));
+    }
+
+    /// Returns the positions of the characters that belong to secrets.
+    public static BitSet find(String text) {
+        BitSet secret = new BitSet();
+        String small = text.toLowerCase(Locale.ROOT);
+        for (Form form : FORMS) {
+            if (!small.contains(form.sign())) {
+                continue;
+            }
+            Matcher match = form.pattern().matcher(text);
+            while (match.find()) {
+                for (int group = 1; group <= match.groupCount(); group++) {
+                    if (match.start(group) >= 0) {
+                        secret.set(match.start(group), match.end(group));
+                    }
+                }
+            }
+        }
+        return secret;
+    }
+
+    /// Replaces each run of these positions by stars.
+    public static String redact(String text, BitSet secret) {
+        StringBuilder safe = new StringBuilder();
+        int end = 0;
+        for (int start = secret.nextSetBit(0); start >= 0; start = secret.nextSetBit(end)) {
+            safe.append(text, end, start).append(STARS);
+            end = secret.nextClearBit(start);
+        }
+        return end == 0 ? text : safe.append(text, end, text.length()).toString();
+    }
+}

@@ -1,0 +1,113 @@
+package dev.reseat.text;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Each example has its secrets between « and ».
+class SecretPatternsTest {
+    /// The first lines are words of pgx 4 and of MySQL's driver.
+    static Stream<String> examples() {
+        return """
+        cannot parse `postgres://«app:xxxxxx»@db:5469/db`: failed to parse as URL (parse "postgres://«app:one two»@db:5469/db": net/url: invalid userinfo)
+        (parse "postgres://«app:one/two»@db:5469/db": invalid port ":«one»" after host)
+        (parse "postgres://«app:one two»": invalid port ":«one two»" after host)
+        (parse "postgres://«app:one\\"two»@db:5469/db": net/url: invalid userinfo)
+        cannot parse `host=db port=5469 user=app password=«xxxxx two»`: failed to parse as DSN (invalid dsn)
+        cannot parse `host=db port=x user=app password = «'one \\' two'»`: invalid port (strconv.ParseUint: parsing "x": invalid syntax)
+        unable to parse connectionURL: default addr for network '«app:one»' unknown
+        parse "postgres://«app@server:1234/a@b c»@db/db": net/url: invalid userinfo
+        desc = "parse \\"postgres://«app:one two»@db\\": invalid port \\":«one»\\" after host"
+        cannot use postgres://«app:one two»@db: connection refused
+        redis://«:one»@cache:6379 and https://«ghp_0123456789abcdefghij»@git.example.com
+        can’t open dsn=«app:p@s/s»@tcp(db:3306)/app
+        cannot use «app:one»@account/db, '«user:two»@xy.snowflakecomputing.com' or "«app:three»@org-account"
+        cannot use «app/one»@db:1521/svc «app/t/w@o»@//db/svc «app/three»@(DESCRIPTION=(ADDRESS=))
+        cannot use «app/one»@ORCL. Nor «c##app/two»@db.example.com/svc, nor «app/"one two"»@db:1521
+        cannot use «jdbc:oracle:thin:app/one»@db:1521:orcl
+        user="app" password=«"one two"» connectString="db"
+        Server=db;Pwd=«{one; two}» Password=«one two»;User Id=app
+        refused: client_secret=«one», API_KEY=«two». It said “token=«three»”.
+        {"user":"app","password":"«one \\" two»","client_secret": "«three»","pwd":«1234»}
+        body "{\\"password\\":\\"«one two»\\",\\"user\\":\\"app\\"}" is invalid
+        bad config map[password:«one» user:app] {User:app Password:«two»}
+        token «eyJhbGciOiJub25lIn0.eyJzdWIiOiJhIn0.c2ln» expired, as did «eyJhbGciOiJub25lIn0.eyJzdWIiOiJhIn0».
+        sent Bearer «0a1b2c3d-4e5f». Then bearer token «Ab3.de_f/gh=» and Authorization:[Basic «YTpi»]
+        """
+                .lines();
+    }
+
+    @ParameterizedTest
+    @MethodSource("examples")
+    void aSecretGoesAndItsCauseStays(String example) {
+        assertEquals(starred(example), SecretPatterns.redact(example.replaceAll("[«»]", "")));
+    }
+
+    /// A stored run is redacted again whenever it is read.
+    @ParameterizedTest
+    @MethodSource("examples")
+    void aRedactedTextStaysAsItIsInsideASentence(String example) {
+        for (String frame : new String[] {"%s", "It failed: %s. Check it.", "(n1: “%s”); more"}) {
+            String sentence = frame.formatted(starred(example));
+            assertEquals(sentence, SecretPatterns.redact(sentence));
+        }
+    }
+
+    private static String starred(String example) {
+        return example.replaceAll("«[^»]*»", "***");
+    }
+
+    @Test
+    void aLongPasswordGoesWhole() {
+        assertEquals(
+                "postgres://***@db",
+                SecretPatterns.redact("postgres://app:" + "x".repeat(9000) + "@db"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "No such image: lab:v1@sha256:0123 registry/lab@sha256:0123 docker://lab:v1@sha256:01",
+                "panic: x\n\tgoogle.golang.org/grpc@v1.60.0/server.go:12 lab/sdk@v0.9.0/a.go:3",
+                "no handler for route \"team/ann@corp/\" or \"ldap/users/ann@example.com\"",
+                "serviceAccount:vault@project.iam.gserviceaccount.com may not act as user:ann@example.com.",
+                "arn:aws:sts::1:assumed-role/admin/ann@example.com lacks arn:aws:secretsmanager:eu:1:secret:db",
+                "no key for HTTP/vault.example.com@EXAMPLE.COM",
+                "Access denied for user 'app'@'10.0.0.1' (using password: YES)",
+                "Get \"https://[::1]:8200/v1\": denied to ann@example.com",
+                "http://vault:8200 refuses ann@example.com, url:https://vault/users/ann@example.com",
+                "parse \"http://vault:8200 \": invalid port \":8200 \" after host",
+                "parse \"vault:8200\": first path segment in URL cannot contain colon",
+                "the bearer token is missing. Bearer error=\"invalid_token\", bearer authentication.",
+                "plugin \"lab-secret\": 2 errors occurred, type=secret key=core/mounts",
+                "{\"token\":null,\"secret\":{},\"password\":\"\"} at keyJenkinsProductionEast/"
+            })
+    void whatOnlyLooksLikeASecretStays(String words) {
+        assertEquals(words, SecretPatterns.redact(words));
+    }
+
+    /// A quadratic search would take minutes for each.
+    @Test
+    void longTextsThatAlmostMatchTakeLinearTime() {
+        String pieces =
+                """
+                a|a:|'a:|a=|a/|a@|a:@|://|://a:|://a:b |parse "a://b:|parse \\"a://b:c |invalid port ":|\
+                password=|password='|password={|password="|password=\\"|password=a b |password:]|.|]|\
+                password":"\\|password\\":\\"|-eyJ|bearer |addr for network 'a:|"a/"|user:a@\
+                """;
+        assertTimeoutPreemptively(
+                Duration.ofMinutes(2),
+                () -> {
+                    for (String piece : pieces.split("\\|", -1)) {
+                        String run = piece.repeat(200_000 / piece.length());
+                        SecretPatterns.find("@ password=" + run + " password:" + run);
+                    }
+                });
+    }
+}
