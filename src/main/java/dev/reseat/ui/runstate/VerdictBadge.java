@@ -76,11 +76,6 @@ public final class VerdictBadge {
         return check.looked() == 0 && (check.untold().isEmpty() || !CheckAgain.finds(run));
     }
 
-    /// Says what a reload did, without a period. Empty before its verdict.
-    public static String atEnd(ReloadRun run, Optional<PlainSuccess> plain) {
-        return Headline.outcome(run, plain);
-    }
-
     private static String checked(ReloadRun run, ReloadEvent.CheckedAgain check) {
         if (!check.impaired().isEmpty()) {
             return Messages.text(

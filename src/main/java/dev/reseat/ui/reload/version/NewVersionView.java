@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
@@ -60,6 +61,7 @@ public final class NewVersionView extends Overlay {
     private final TextArea variables = area("version-variables");
     private final Label place = PanelWidgets.words("", "code", "muted");
     private final NameField name = new NameField("version-confirm-name");
+    private final HBox ticket;
     private final CheckBox erase = new CheckBox(Messages.text("version.erase"));
     private final Button choose;
     private final Button register;
@@ -124,6 +126,7 @@ public final class NewVersionView extends Overlay {
                                 options,
                                 cards));
         below = new ScrollHint(body, cards);
+        ticket = ticketRow();
         VBox card =
                 new VBox(
                         title,
@@ -134,7 +137,12 @@ public final class NewVersionView extends Overlay {
                         erase,
                         name,
                         PanelWidgets.row(
-                                "reload-buttons", check, PanelWidgets.space(), cancel, register));
+                                "reload-buttons",
+                                check,
+                                ticket,
+                                PanelWidgets.space(),
+                                cancel,
+                                register));
         ask(card);
         card.setOnDragOver(e -> {
             if (e.getDragboard().hasFiles()) {
@@ -175,6 +183,22 @@ public final class NewVersionView extends Overlay {
 
     private Stream<TextInputControl> inputs() {
         return Stream.of(version, sum, command, image, source, arguments, variables, name.input());
+    }
+
+    /// Stands beside the buttons, so that it takes no room from the warnings.
+    private HBox ticketRow() {
+        TextField input = SteadyCaret.in(new TextField());
+        input.setId("version-ticket");
+        input.setPromptText(Messages.text("version.ticket.prompt"));
+        input.setAccessibleText(Messages.text("reload.confirm.note"));
+        input.textProperty().bindBidirectional(model.ticketProperty());
+        input.setOnAction(_ -> register.requestFocus());
+        Label label = new Label(Messages.text("past.ticket"));
+        label.getStyleClass().add("muted");
+        label.setMinWidth(USE_PREF_SIZE);
+        HBox row = new HBox(8, label, input);
+        row.setAlignment(Pos.CENTER_LEFT);
+        return row;
     }
 
     private static TextField field(String id) {
@@ -402,6 +426,8 @@ public final class NewVersionView extends Overlay {
         Visibility.show(container, containers);
         Visibility.show(download, downloads);
         Visibility.show(check, way.declared());
+        // A declared version has no run, and so no report.
+        Visibility.show(ticket, !way.declared());
     }
 
     private List<Card> showRegistration(VersionForm form, Optional<ReloadPlan> plan) {

@@ -23,6 +23,7 @@ import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.EventText;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.Headline;
 import dev.reseat.reload.verdict.Verdicts;
 import dev.reseat.ui.board.Boards;
 import dev.reseat.ui.board.content.Element;
@@ -38,7 +39,6 @@ import dev.reseat.ui.reload.run.PlayedRun.Outcome;
 import dev.reseat.ui.reload.run.PlayedRun.Target;
 import dev.reseat.ui.runstate.NodeFact;
 import dev.reseat.ui.runstate.RunCount;
-import dev.reseat.ui.runstate.VerdictBadge;
 import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.DetailsHistory;
 import dev.reseat.ui.state.RunView;
@@ -344,7 +344,7 @@ class EveryRunOnScreenTest {
 
         assertEquals(
                 "The connection db/ › main is down on bao-0",
-                VerdictBadge.atEnd(startsAgain(run), Optional.empty()));
+                Headline.outcome(startsAgain(run), Optional.empty()));
     }
 
     private static ReloadRun startsAgain(ReloadRun run) {
@@ -451,6 +451,13 @@ class EveryRunOnScreenTest {
             ReloadRun ended = played.ended();
             List<ReloadEvent> events = new ArrayList<>(played.events());
             String verdict = verdictInReport(ended, events);
+            RunView atEnd = RunView.of(new Progress(ended, ""), List.of());
+            String first = ended.outage().map(EventText::outage).orElse(atEnd.headline());
+            holds(
+                    "the report begins like the page",
+                    verdict.replace("\\", "")
+                            .startsWith("**" + atEnd.badge().word() + "**: " + first),
+                    verdict + " for " + first);
             events.addAll(played.check(ended));
             ReloadRun run = ReloadRun.of(ended.plan(), events);
             // A check can't change the stored verdict, so judge the cells again.
@@ -465,7 +472,7 @@ class EveryRunOnScreenTest {
                     verdict);
 
             RunCards page = page(run);
-            String then = inThePast(RunView.of(new Progress(ended, ""), List.of()).headline());
+            String then = inThePast(atEnd.headline());
             page.cards().stream()
                     .flatMap(card -> card.text().lines())
                     .filter(line -> line.startsWith("When it ended"))
