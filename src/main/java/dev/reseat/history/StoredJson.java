@@ -58,8 +58,7 @@ final class StoredJson {
 
     private static final String CHOICE = "choice";
 
-    /// The name of [#CHOICE] in plans that set versions by batch or change a pin. Releases that know neither would show and
-    /// continue such a run wrongly. Without the field they refuse it, and ask for a newer Reseat.
+    /// The name under which releases up to 0.9.8 stored the [#CHOICE] of a move.
     private static final String MOVE = "move";
 
     private static final List<String> GROWN =
@@ -122,7 +121,7 @@ final class StoredJson {
         NodeAddress asked();
     }
 
-    /// Omits what older journals lack too, as long as it says nothing. The report of an old run then stays as it was.
+    /// Omits a field as long as it says nothing. Older journals lack it too.
     @SuppressWarnings("UnusedMethod")
     private interface IfAny {
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -278,12 +277,7 @@ final class StoredJson {
     }
 
     static String of(ReloadPlan plan) {
-        ObjectNode json = tree(plan);
-        if (plan.choice().byBatch()
-                || plan.steps().stream().anyMatch(s -> s instanceof Step.SetVersion v && v.pin())) {
-            json.set(MOVE, json.remove(CHOICE));
-        }
-        return json.toString();
+        return tree(plan).toString();
     }
 
     static String of(ReloadEvent event) {

@@ -349,15 +349,12 @@ class StoredJsonTest {
         assertEquals(String.join("\n", golden("journal-v3.jsonl")), String.join("\n", now));
     }
 
-    /// Releases without pins and batches need the choice, and would set all versions at once.
     @Test
-    void aMoveIsRefusedByReleasesThatWouldContinueItWrongly() {
+    void theChoiceOfAMoveIsAlsoReadUnderItsOlderName() {
         ReloadPlan move = Samples.cures().getFirst();
         String json = StoredJson.of(move);
-        assertFalse(json.contains("\"choice\":"), json);
-        assertTrue(StoredJson.of(Samples.plan()).contains("\"choice\":"));
-        // as the first builds with moves wrote it
-        assertEquals(move, StoredJson.plan(json.replace("\"move\":", "\"choice\":")));
+        assertTrue(json.contains("\"choice\":"), json);
+        assertEquals(move, StoredJson.plan(json.replace("\"choice\":", "\"move\":")));
     }
 
     /// Constants may be added here. If one is renamed or removed, journals that contain it need a migration.
