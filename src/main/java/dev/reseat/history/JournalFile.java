@@ -29,7 +29,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.sqlite.SQLiteErrorCode;
 import tools.jackson.databind.JsonNode;
 
 /// Runs all SQL of the journal. Used only on the journal's own thread.
@@ -43,8 +42,8 @@ final class JournalFile implements AutoCloseable {
                 ORDER BY number DESC LIMIT 1) END
             """;
 
-    /// The note of a run, the distinct versions before and after, its place in Kubernetes and its scope, from its plan. [StoredJson]
-    /// keeps the choice of a move under `move`.
+    /// The note of a run, the distinct versions before and after, its place in Kubernetes and its scope, from its plan. Older plans
+    /// have the choice of a move under `move`.
     private static final String PLANNED =
             """
             , json_extract(plan, '$.origin.note')
@@ -96,7 +95,6 @@ final class JournalFile implements AutoCloseable {
     record EventRow(long number, String body) {}
 
     /// Gives the file a rollback journal. A write-ahead log needs memory that all processes share, which network drives don't offer.
-    /// While an older Reseat has the file open, its log stays.
     ///
     /// @param connection in auto-commit mode, with a busy timeout
     /// @throws SQLException if the file is no journal, or this version may not write it
@@ -107,10 +105,6 @@ final class JournalFile implements AutoCloseable {
         try (Statement sql = connection.createStatement()) {
             sql.execute("PRAGMA synchronous = FULL");
             sql.execute("PRAGMA journal_mode = TRUNCATE");
-        } catch (SQLException e) {
-            if (e.getErrorCode() != SQLiteErrorCode.SQLITE_BUSY.code) {
-                throw e;
-            }
         }
     }
 

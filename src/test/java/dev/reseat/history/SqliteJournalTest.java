@@ -101,17 +101,22 @@ class SqliteJournalTest {
         }
     }
 
-    /// After an update, a window of the old version can still be open.
     @Test
-    void anOlderReseatWithItsWriteAheadLogDoesNotLockANewerOneOut() throws Exception {
-        place.open().close();
-        try (Connection older = SqliteJournal.connect(place.file());
-                Statement sql = older.createStatement()) {
+    void aWriteAheadLogInUseLocksTheJournalUntilItsProgramEnds() throws Exception {
+        try (SqliteJournal journal = place.open()) {
+            journal.begin(Samples.plan()).close();
+        }
+        try (Connection other = SqliteJournal.connect(place.file());
+                Statement sql = other.createStatement()) {
             sql.execute("PRAGMA journal_mode = WAL");
             sql.execute("DELETE FROM touched");
-            try (SqliteJournal journal = place.open()) {
-                journal.begin(Samples.plan()).close();
-            }
+
+            String why =
+                    String.valueOf(assertThrows(JournalException.class, place::open).getMessage());
+            assertTrue(why.contains("Close that program and try again"), why);
+        }
+        try (SqliteJournal journal = place.open()) {
+            assertTrue(journal.read(Samples.plan().id()).isPresent());
         }
     }
 
