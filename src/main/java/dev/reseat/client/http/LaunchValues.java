@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /// The arguments, variables and mount options that one connection has read or sent. They can be secrets, and a plugin's error can
@@ -73,6 +74,17 @@ public final class LaunchValues {
         addSettings(ReadResponse.texts(entry.path("env")));
     }
 
+    /// Returns the values of an entry's variables that could be secrets under any name.
+    static Stream<String> variables(JsonNode entry) {
+        return ReadResponse.texts(entry.path("env")).stream()
+                .map(variable -> variable.substring(variable.indexOf('=') + 1).strip())
+                .filter(LaunchValues::couldBeSecret);
+    }
+
+    private static boolean couldBeSecret(String value) {
+        return value.length() >= SHORTEST && !NEVER_SECRET.matcher(value).matches();
+    }
+
     /// Of `NAME=value`, remembers the value, because errors often quote only that.
     private void addSettings(List<String> settings) {
         String flag = "";
@@ -109,9 +121,8 @@ public final class LaunchValues {
         String value = setting.strip();
         // The guide knows some errors by a URL's scheme.
         String hidden = SCHEME.matcher(value).replaceFirst("");
-        if (value.length() < SHORTEST
-                || values.contains(hidden)
-                || NEVER_SECRET.matcher(value).matches()
+        if (values.contains(hidden)
+                || !couldBeSecret(value)
                 || (ORDINARY.matcher(value).matches() && !SECRET_NAME.matcher(name).find())) {
             return;
         }

@@ -9,7 +9,9 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import okio.ByteString;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /// Replaces secrets in server text before it is shown, stored or logged. These are this connection's own token, which a
 /// proxy or plugin may echo, any text in token format, the [LaunchValues] and the [SecretPatterns]. Parse the text first:
@@ -63,6 +65,15 @@ public final class TokenRedactor {
     public TokenRedactor and(String secret) {
         return new TokenRedactor(
                 Stream.concat(secrets.stream(), Stream.of(secret.strip())), launchValues);
+    }
+
+    /// Remembers the values in a request's body, and returns a redactor for its answer. That also removes variables that look
+    /// ordinary, because the answer to a registration quotes them for a reason.
+    public TokenRedactor sending(String body) {
+        JsonNode entry = ReadResponse.exact(ByteString.encodeUtf8(body));
+        launchValues.addEntry(entry);
+        return new TokenRedactor(
+                Stream.concat(secrets.stream(), LaunchValues.variables(entry)), launchValues);
     }
 
     /// Returns the values that all redactors of this connection share.

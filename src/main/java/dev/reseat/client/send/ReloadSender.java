@@ -3,7 +3,6 @@ package dev.reseat.client.send;
 import dev.reseat.client.http.ConnectionErrors;
 import dev.reseat.client.http.HttpClients;
 import dev.reseat.client.http.ReadRequest;
-import dev.reseat.client.http.ReadResponse;
 import dev.reseat.client.http.SendState;
 import dev.reseat.client.http.Transport;
 import dev.reseat.client.http.TrustedAddresses;
@@ -31,7 +30,6 @@ import okhttp3.Headers;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
-import okio.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /// Sends reloads, each exactly once and over its own connection. None is aborted, because `ConnectionLeases` waits for their runs.
@@ -108,11 +106,7 @@ public final class ReloadSender implements AutoCloseable {
                     "the tunnel’s login took so long that the last check is out of date",
                     "nothing was sent");
         }
-        SendState sent = new SendState(clients.network().redactor(now));
-        // The answer to a registration can already quote its values.
-        sent.redactor()
-                .launchValues()
-                .addEntry(ReadResponse.exact(ByteString.encodeUtf8(wire.body())));
+        SendState sent = new SendState(clients.network().redactor(now).sending(wire.body()));
         Request request;
         try {
             request = request(node, wire, sent, now);

@@ -159,6 +159,15 @@ class LaunchValuesTest {
     }
 
     @Test
+    void theAnswerToARegistrationLosesEvenAVariableThatLooksOrdinary() {
+        TokenRedactor connection = new TokenRedactor(null);
+        TokenRedactor answer = connection.sending("{\"env\":[\"LOGIN=swordfish\",\"TLS=true\"]}");
+
+        assertEquals("true: bad ***", answer.out("true: bad swordfish"));
+        assertEquals("no swordfish", connection.out("no swordfish"));
+    }
+
+    @Test
     void aValueThatBeginsWithAnotherOneIsRemovedWhole() {
         assertEquals("bad ***.", knowing("Value-1", "Value-1-and-2").out("bad Value-1-and-2."));
     }
