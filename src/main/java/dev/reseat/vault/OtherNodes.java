@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Extends a cure to the nodes that no error names. One deployment usually spoils them all, but a run stops at the first, and
-/// some standbys run no plugins.
+/// some standbys run no plugins. The request holds whichever nodes the cure has named, and however many there are.
 ///
 /// An instance serves one list of cures, which it keeps from asking twice for one cause.
 public final class OtherNodes {
-    private static final String CHECK = " If there are other nodes, check them for the same cause.";
+    private static final String CHECK = " Check every node for the same cause.";
 
     private final List<String> errors = new ArrayList<>();
 

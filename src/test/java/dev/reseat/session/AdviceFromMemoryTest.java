@@ -101,7 +101,7 @@ class AdviceFromMemoryTest {
         assertEquals(
                 "Fix what made the start of crm/ fail on bao-0: "
                         + FailureRig.CAUSE
-                        + ". If there are other nodes, check them for the same cause.",
+                        + ". Check every node for the same cause.",
                 next(run).recommended().orElseThrow().before().getFirst().text());
     }
 

@@ -233,7 +233,9 @@ class BadPluginTest {
     void theCureOfACrashCoversTheOtherNodes() {
         String cure = next(crashOfFirstStandby()).beforeCheck().getFirst().text();
 
-        assertTrue(cure.contains("panic") && cure.endsWith("check them for the same cause."), cure);
+        assertTrue(
+                cure.contains("panic") && cure.endsWith("Check every node for the same cause."),
+                cure);
     }
 
     @Test

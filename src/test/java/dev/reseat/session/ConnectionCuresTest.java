@@ -105,7 +105,7 @@ class ConnectionCuresTest {
         String printed = printed(moveFails(NO_START + error));
 
         assertTrue(printed.contains(cure), printed);
-        assertEquals(otherNodes, printed.split("other nodes", -1).length - 1, printed);
+        assertEquals(otherNodes, printed.split("Check every node", -1).length - 1, printed);
         assertFalse(
                 printed.matches("(?si).*reload the mount.*"),
                 "that would close all its connections");

@@ -32,8 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// One deployment spoils all nodes, but an error names only one.
 class CureForAllNodesTest {
-    private static final Pattern OTHERS =
-            Pattern.compile("If there are other nodes, check them for the same cause");
+    private static final Pattern OTHERS = Pattern.compile("Check every node for the same cause");
     private static final String DENIED = "fork/exec /p/docs: permission denied";
 
     @TempDir private Path folder;

@@ -485,8 +485,9 @@ class FailedConnectionTest {
         assertTrue(steps.getFirst().contains("pg v2.0.0"), printed);
         assertEquals(
                 times,
-                steps.stream().filter(step -> step.contains("other nodes")).count(),
+                steps.stream().filter(step -> step.contains("Check every node")).count(),
                 printed);
-        assertEquals(times > 0, after.advice(session).steps().toString().contains("other nodes"));
+        assertEquals(
+                times > 0, after.advice(session).steps().toString().contains("Check every node"));
     }
 }

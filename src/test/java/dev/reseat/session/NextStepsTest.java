@@ -120,7 +120,7 @@ class NextStepsTest {
     @Test
     void theActNamesTheFileBecauseAnArchiveCallsItsProgramOtherwise() {
         assertEquals(
-                "Copy the docs v2.0.0 program to the plugin directory of bao-2 as docs-2. If it is there, read the server log. If there are other nodes, check them for the same cause.",
+                "Copy the docs v2.0.0 program to the plugin directory of bao-2 as docs-2. If it is there, read the server log. Check every node for the same cause.",
                 next("docs-2", moved("docs-2", 2))
                         .recommended()
                         .orElseThrow()
@@ -151,7 +151,7 @@ class NextStepsTest {
         NextSteps next = whileProgramIs(new RehearsalResult.Awaited(), moved("docs-2", 2));
 
         assertEquals(
-                "Look for the cause in the server log of bao-2. If there are other nodes, check them for the same cause.",
+                "Look for the cause in the server log of bao-2. Check every node for the same cause.",
                 next.recommended().orElseThrow().before().getFirst().text());
     }
 

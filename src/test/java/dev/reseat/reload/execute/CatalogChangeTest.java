@@ -115,8 +115,7 @@ class CatalogChangeTest {
         assertTrue(verdict.beside().startsWith("The active node checks"), verdict.beside());
         assertTrue(
                 verdict.beside()
-                        .endsWith(
-                                "so that /p/docs-2 exists. If there are other nodes, check them for the same cause."),
+                        .endsWith("so that /p/docs-2 exists. Check every node for the same cause."),
                 verdict.beside());
     }
 

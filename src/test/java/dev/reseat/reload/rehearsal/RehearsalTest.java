@@ -931,7 +931,7 @@ class RehearsalTest {
         String text = TrialText.evidence(plan, run().trials()).checks().getFirst().text();
 
         assertTrue(text.contains(cure), text);
-        assertTrue(text.contains("check them for the same cause."), text);
+        assertTrue(text.contains("Check every node for the same cause."), text);
         assertEquals(liesInTheFile, text.contains("rehearse again"), text);
         assertEquals(!liesInTheFile, text.contains("If v1.0.0 needs variables"), text);
     }

@@ -144,7 +144,7 @@ class DetailsCardsTest extends DetailsSetup {
         assertEquals(
                 """
                 Why is it down on bao-3?
-                The plugin didn’t start on bao-3. Read the server’s log there for the cause. If there are other nodes, check them for the same cause.
+                The plugin didn’t start on bao-3. Read the server’s log there for the cause. Check every node for the same cause.
                 no handler for route "auth/corp-ci/login". route entry found, but backend is nil.
                 ! Reload on bao-3…\
                 """,
@@ -191,7 +191,7 @@ class DetailsCardsTest extends DetailsSetup {
                 Why is it down?
                 The server reports this error.
                 out of order
-                Remove what has made auth/corp-ci/ fail. The server log may say more. If there are other nodes, check them for the same cause.
+                Remove what has made auth/corp-ci/ fail. The server log may say more. Check every node for the same cause.
                 A write can crash bao-1, bao-2, bao-3 once the active node stores it, because auth/corp-ci/ is down there too. \
                 Pause the clients that write to auth/corp-ci/, until it responds on all nodes.
                 ! Reload this mount…\
@@ -212,7 +212,7 @@ class DetailsCardsTest extends DetailsSetup {
                 Why is it down?
                 The server reports this error.
                 out of order
-                Remove what has made auth/corp/ fail. The server log may say more. If there are other nodes, check them for the same cause.
+                Remove what has made auth/corp/ fail. The server log may say more. Check every node for the same cause.
                 A write can crash bao-1, bao-2, bao-3 once the active node stores it, because auth/corp/ is down there too. \
                 Pause the clients that write to auth/corp/, until it responds on all nodes.
                 ! Reload this mount…

@@ -182,12 +182,12 @@ class ConnectionPicturesTest {
                         "connections-no-start",
                         ConnectionPicturesTest::cannotStart,
                         "chmod 755",
-                        "check them for the same cause"),
+                        "Check every node for the same cause"),
                 small(
                         "connections-no-start",
                         ConnectionPicturesTest::cannotStart,
                         "chmod 755",
-                        "check them for the same cause"),
+                        "Check every node for the same cause"),
                 small(
                         "connections-pin-down",
                         w -> {

@@ -106,12 +106,12 @@ class RehearsalPicturesTest {
                         "rehearsal-longest-cure",
                         RehearsalPicturesTest::allowed,
                         RehearsalPicturesTest::exits,
-                        "check them for the same cause"),
+                        "Check every node for the same cause"),
                 picture(
                         "rehearsal-longest-cure",
                         RehearsalPicturesTest::allowed,
                         RehearsalPicturesTest::exits,
-                        "check them for the same cause"),
+                        "Check every node for the same cause"),
                 small(
                         "rehearsal-needs-chmod",
                         RehearsalPicturesTest::allowed,

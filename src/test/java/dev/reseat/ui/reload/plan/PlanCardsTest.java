@@ -337,7 +337,7 @@ class PlanCardsTest {
 
         assertEquals(
                 times,
-                cures.stream().filter(c -> c.contains("other nodes")).count(),
+                cures.stream().filter(c -> c.contains("Check every node")).count(),
                 cures::toString);
     }
 

@@ -209,7 +209,7 @@ public class RunCardsTest {
                 bao-3 couldn’t start corp-sso v0.9.2.
                 route entry found, but backend is nil
 
-                1. Copy the corp-sso v0.9.2 program to the plugin directory of bao-3. If it is there, read the server log. If there are other nodes, check them for the same cause. Check the file’s sha256.
+                1. Copy the corp-sso v0.9.2 program to the plugin directory of bao-3. If it is there, read the server log. Check every node for the same cause. Check the file’s sha256.
                 2. Reload 4 mounts on bao-3…
 
                 Or:
