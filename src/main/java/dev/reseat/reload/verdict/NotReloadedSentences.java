@@ -44,8 +44,9 @@ public final class NotReloadedSentences {
             lines.add("Not reached: " + Plurals.some(notReached) + ".");
         }
         if (!restarts.isEmpty()) {
+            // The adviser decides on their restart, which may have to wait.
             lines.add(
-                    "Restart %s too: no reload brings the changed version there."
+                    "Left out %s, because no reload brings the changed version there."
                             .formatted(Plurals.some(restarts)));
         }
         return lines;

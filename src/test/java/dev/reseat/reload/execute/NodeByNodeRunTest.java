@@ -228,7 +228,7 @@ class NodeByNodeRunTest {
         Verdict verdict = Verdicts.of(run);
         assertEquals(Verdict.Word.ACCEPTED, verdict.word());
         assertEquals(
-                "Restart bao-1, bao-2 too: no reload brings the changed version there.",
+                "Left out bao-1, bao-2, because no reload brings the changed version there.",
                 verdict.beside());
     }
 }
