@@ -21,6 +21,7 @@ import dev.reseat.text.OneLine;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.OtherNodes;
 import dev.reseat.vault.PluginErrorGuide;
+import dev.reseat.vault.ProgramName;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.PluginBuild;
@@ -163,7 +164,7 @@ final class RunText {
                         .anyMatch(p ->
                                 run.cannotSave(p.place())
                                         && OneLine.of(p.cell().state().detail()).equals(words));
-        Stream<String> inCells =
+        Stream<ProgramName> inCells =
                 run.placedCells()
                         .filter(p -> OneLine.of(p.cell().state().detail()).equals(words))
                         .map(p -> file(p.mount(), p.tried(), catalog));
@@ -174,7 +175,7 @@ final class RunText {
         Stream<PlannedMount> first =
                 FirstError.of(run).filter(e -> OneLine.of(e.words()).equals(words)).stream()
                         .flatMap(e -> e.mounts().stream());
-        List<String> files =
+        List<ProgramName> files =
                 Stream.concat(
                                 inCells,
                                 Stream.concat(reported, first)
@@ -189,17 +190,19 @@ final class RunText {
                                         words,
                                         message.getValue().stream().map(Place::node).toList()),
                         run.plan().nodes().getFirst().asked(),
-                        files.stream().findFirst().filter(_ -> files.size() == 1))
+                        files.size() == 1 ? files.getFirst() : ProgramName.UNKNOWN,
+                        PluginErrorGuide.Request.RELOAD)
                 .filter(_ -> !unsaved)
                 .map(PluginErrorGuide.Advice::sentences);
     }
 
-    private static String file(
+    private static ProgramName file(
             PlannedMount mount, Optional<PluginBuild> build, Optional<Catalog> catalog) {
         return catalog.flatMap(c ->
                         build.flatMap(b -> c.row(mount.path().type(), mount.plugin(), b.version()))
                                 .flatMap(c::file))
-                .orElse(PluginErrorGuide.fileOf(mount.plugin(), build));
+                .map(ProgramName::of)
+                .orElse(ProgramName.ofVersion(mount.plugin(), build));
     }
 
     /// Returns the places that have failed or are down, by the server's message. That of the first failure comes first.

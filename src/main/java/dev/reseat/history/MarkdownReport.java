@@ -27,6 +27,7 @@ import dev.reseat.reload.state.StepReports;
 import dev.reseat.reload.state.StepState;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.PluginErrorGuide;
+import dev.reseat.vault.ProgramName;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.answer.Answer;
@@ -394,22 +395,22 @@ final class MarkdownReport {
 
     /// Explains the words with which servers reported failures.
     private void explained() {
-        record Failure(String words, Optional<String> file) {}
+        record Failure(String words, ProgramName file) {}
         Map<Failure, Set<String>> failures = new LinkedHashMap<>();
         Function<Failure, Set<String>> nodes =
                 f -> failures.computeIfAbsent(f, _ -> new TreeSet<>());
         for (var placed : run.placedCells().filter(p -> p.cell().state().bad()).toList()) {
-            String file = PluginErrorGuide.fileOf(placed.mount().plugin(), placed.tried());
-            nodes.apply(new Failure(placed.cell().state().detail(), Optional.of(file)))
+            ProgramName file = ProgramName.ofVersion(placed.mount().plugin(), placed.tried());
+            nodes.apply(new Failure(placed.cell().state().detail(), file))
                     .add(placed.node().name());
         }
         for (ReloadEvent.DownMount down : run.otherMounts().down()) {
-            nodes.apply(new Failure(down.words(), Optional.empty())).add(down.node());
+            nodes.apply(new Failure(down.words(), ProgramName.UNKNOWN)).add(down.node());
         }
         run.reports()
                 .errors()
-                .forEach(
-                        e -> nodes.apply(new Failure(e.words(), Optional.empty())).add(e.sender()));
+                .forEach(e ->
+                        nodes.apply(new Failure(e.words(), ProgramName.UNKNOWN)).add(e.sender()));
         Set<String> causes = new LinkedHashSet<>();
         ErrorSources sources = new ErrorSources(run, Damage.ofCellsAndSurvey(run));
         failures.forEach((failure, at) ->
@@ -418,7 +419,8 @@ final class MarkdownReport {
                                 plan.traits().product(),
                                 sources.of(failure.words(), at),
                                 plan.nodes().getFirst().asked(),
-                                failure.file())
+                                failure.file(),
+                                PluginErrorGuide.Request.RELOAD)
                         .map(PluginErrorGuide.Advice::sentences)
                         .ifPresent(causes::add));
         if (!causes.isEmpty()) {

@@ -1,10 +1,8 @@
 package dev.reseat.vault;
 
 import dev.reseat.text.Plurals;
-import dev.reseat.text.ShellWords;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Tunnel;
-import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginProgram;
 import dev.reseat.vault.plugins.ReleaseFolder;
 import dev.reseat.vault.traits.Product;
@@ -495,11 +493,6 @@ public final class PluginErrorGuide {
         return program.find() ? Optional.of(program.group(1)) : Optional.empty();
     }
 
-    /// Names a file by its version, where no catalog is at hand. The history keeps no file names.
-    public static String fileOf(String plugin, Optional<PluginBuild> build) {
-        return ("the file of " + plugin + " " + build.map(PluginBuild::version).orElse("")).strip();
-    }
-
     /// Returns true if the cure is to copy the program to the node.
     public static boolean lacksProgram(String words) {
         return is(Fault.LACKS_PROGRAM, words);
@@ -598,7 +591,7 @@ public final class PluginErrorGuide {
     /// @param product the server that said it, whose commands the cure names
     /// @param nodes the names of those that said it; empty if they aren't known
     public static Optional<Advice> explain(String words, Product product, List<String> nodes) {
-        return explain(words, product, nodes, false, Optional.empty(), Request.RELOAD);
+        return explain(words, product, nodes, false, ProgramName.UNKNOWN, Request.RELOAD);
     }
 
     /// Explains the words of a node about a known program.
@@ -621,8 +614,20 @@ public final class PluginErrorGuide {
             NodeAddress node,
             Optional<String> file,
             Request request) {
+        ProgramName name = file.map(ProgramName::of).orElse(ProgramName.UNKNOWN);
+        return explain(words, product, nodes, node, name, request);
+    }
+
+    /// Explains a node's answer about a program whose file may be unknown.
+    public static Optional<Advice> explain(
+            String words,
+            Product product,
+            List<String> nodes,
+            NodeAddress node,
+            ProgramName name,
+            Request request) {
         return explain(
-                words, product, nodes, Tunnel.Kubernetes.podAt(node).isPresent(), file, request);
+                words, product, nodes, Tunnel.Kubernetes.podAt(node).isPresent(), name, request);
     }
 
     private static Optional<Advice> explain(
@@ -630,9 +635,9 @@ public final class PluginErrorGuide {
             Product product,
             List<String> nodes,
             boolean inPod,
-            Optional<String> file,
+            ProgramName name,
             Request request) {
-        String path = program(words).map(ShellWords::posix).or(() -> file).orElse("the program");
+        ProgramName program = program(words).map(ProgramName::of).orElse(name);
         Matcher uid = UID.matcher(words);
         String user = uid.find() ? uid.group(1) : "USER";
         Matcher asked = UNREGISTERED.matcher(words);
@@ -641,14 +646,14 @@ public final class PluginErrorGuide {
                         ? "The server tried to start %s %s, which"
                                 .formatted(asked.group(1), asked.group(2))
                         : "The version that the server tried to start";
-        Optional<ReleaseFolder> folder = program(words).or(() -> file).flatMap(ReleaseFolder::in);
+        Optional<ReleaseFolder> folder = program.file().flatMap(ReleaseFolder::in);
         return known(words, request)
                 .map(k -> {
                     String cure =
                             named(cure(k, folder), nodes)
                                     .replace("{again}", request.verb)
                                     .replace("{uid}", user)
-                                    .replace("{path}", path)
+                                    .replace("{path}", program.words())
                                     .replace("{cli}", product.program());
                     return new Advice(
                             named(k.cause(), nodes).replace("{build}", build),

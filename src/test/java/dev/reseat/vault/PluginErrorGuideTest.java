@@ -135,6 +135,35 @@ class PluginErrorGuideTest {
     }
 
     @Test
+    void theCatalogsFileIsOneWordOfTheCommand() {
+        String cure =
+                PluginErrorGuide.explain(
+                                "failed to lock memory",
+                                Product.OPENBAO,
+                                List.of(),
+                                new NodeAddress("https://bao-0:8200"),
+                                Optional.of("corp (1)"))
+                        .orElseThrow()
+                        .cure();
+        assertTrue(cure.contains("setcap cap_ipc_lock=+ep 'corp (1)'."), cure);
+    }
+
+    @Test
+    void aDescriptionOfTheFileGetsNoQuotes() {
+        String cure =
+                PluginErrorGuide.explain(
+                                "checksums did not match",
+                                Product.OPENBAO,
+                                List.of(),
+                                new NodeAddress("https://bao-0:8200"),
+                                ProgramName.ofVersion("corp", Optional.empty()),
+                                Request.RELOAD)
+                        .orElseThrow()
+                        .cure();
+        assertTrue(cure.startsWith("Compare the sha256sum of the file of corp with"), cure);
+    }
+
+    @Test
     void onlyAWrongSumOffersToRegisterTheBuild() {
         PluginErrorGuide.Advice wrong =
                 PluginErrorGuide.explain("checksums did not match", Product.OPENBAO, List.of())

@@ -29,6 +29,7 @@ import dev.reseat.reload.state.StepState;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.OtherNodes;
 import dev.reseat.vault.PluginErrorGuide;
+import dev.reseat.vault.ProgramName;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Answer;
@@ -183,7 +184,7 @@ final class VerdictWithoutCells {
                         plan.traits().product(),
                         List.of(active.name()),
                         active.asked(),
-                        Optional.of(PluginErrorGuide.fileOf(move.plugin(), Optional.of(build))),
+                        ProgramName.ofVersion(move.plugin(), Optional.of(build)),
                         PluginErrorGuide.Request.CONNECTION_MOVE)
                 .map(PluginErrorGuide.Advice::sentences)
                 .orElse(
