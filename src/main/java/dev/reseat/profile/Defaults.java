@@ -112,15 +112,22 @@ public record Defaults(Map<String, String> values, List<String> trouble) {
 
     private static Map<String, String> known(Properties read, Path file, List<String> trouble) {
         Map<String, String> known = new HashMap<>();
+        boolean namespaceLost = false;
         for (String written : read.stringPropertyNames()) {
             String name = written.toLowerCase(Locale.ROOT).replace('_', '-');
             String value = TextFile.bare(read.getProperty(written));
             Optional<String> mistake = mistake(name, value);
             if (mistake.isPresent()) {
                 trouble.add("%s: %s %s. It is ignored.".formatted(file, written, mistake.get()));
+                namespaceLost |= name.equals("namespace") && !TextFile.whole(value);
             } else if (!value.isEmpty()) {
                 known.put(name, value);
             }
+        }
+        if (namespaceLost && known.remove("address") != null) {
+            trouble.add(
+                    file
+                            + ": address is ignored too, because it would lead to the root namespace.");
         }
         if (trouble.size() > MOST_NAMED) {
             trouble.subList(MOST_NAMED, trouble.size()).clear();

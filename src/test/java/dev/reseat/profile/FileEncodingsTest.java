@@ -94,6 +94,19 @@ class FileEncodingsTest {
     }
 
     @Test
+    void aLostNamespaceDoesNotLeadToTheRootNamespace() throws IOException {
+        String address = "address = https://vault.example.com\n";
+
+        Defaults lost = defaults(address + "namespace = prüfung", "windows-1252");
+        assertEquals(Map.of(), lost.values());
+        assertSays("address is ignored too", lost.trouble());
+
+        assertEquals(
+                Map.of("address", "https://vault.example.com", "namespace", "it"),
+                defaults(address + "namespace = it\ncacert = büro.pem", "windows-1252").values());
+    }
+
+    @Test
     void theRefusalNamesTheLine() throws IOException {
         assertRefused("line 3,", () -> TextFile.read(save("a", "-a\r\n\r\nОтдел", "KOI8-R")));
         json("{ // Отдел\n\"a\": \"Отдел\"}", "KOI8-R");
