@@ -106,6 +106,7 @@ public final class SecretPatterns {
                                     .formatted(SECRET_NAME, QUOTED, BARE, MORE_WORDS)),
                     // A map or struct as Go prints it.
                     new Form(":", PASSWORD + ":(?![\\\\/])(" + BARE + ")"),
+                    new Form(":", SECRET_NAME + ":(?=\\\\?\"\\S)(" + QUOTED + ")"),
                     // JSON, also inside a quoted text.
                     new Form(
                             "\"",

@@ -37,6 +37,8 @@ class SecretPatternsTest {
         {"user":"app","password":"«one \\" two»","client_secret": "«three»","pwd":«1234»}
         body "{\\"password\\":\\"«one two»\\",\\"user\\":\\"app\\"}" is invalid
         bad config map[password:«one» user:app] {User:app Password:«two»}
+        bad main.Config{User:"app", Password:«"one two"», ClientSecret:«"three"», Token:""}
+        desc = "bad {Password:«\\"one\\"», Host:\\"db\\"}"
         token «eyJhbGciOiJub25lIn0.eyJzdWIiOiJhIn0.c2ln» expired, as did «eyJhbGciOiJub25lIn0.eyJzdWIiOiJhIn0».
         sent Bearer «0a1b2c3d-4e5f». Then bearer token «Ab3.de_f/gh=» and Authorization:[Basic «YTpi»]
         """
@@ -85,6 +87,7 @@ class SecretPatternsTest {
                 "parse \"http://vault:8200 \": invalid port \":8200 \" after host",
                 "parse \"vault:8200\": first path segment in URL cannot contain colon",
                 "the bearer token is missing. Bearer error=\"invalid_token\", bearer authentication.",
+                "unknown prefix \"token:\" in \"a\"",
                 "plugin \"lab-secret\": 2 errors occurred, type=secret key=core/mounts",
                 "{\"token\":null,\"secret\":{},\"password\":\"\"} at keyJenkinsProductionEast/"
             })
