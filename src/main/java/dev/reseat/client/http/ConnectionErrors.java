@@ -78,7 +78,7 @@ public final class ConnectionErrors {
     /// Describes why a connection failed, as a clause for the user. Redacts tokens, because the exception's message can
     /// contain a non-HTTP answer that echoes the request.
     public static String words(IOException trouble, TokenRedactor redactor) {
-        return TokenRedactor.cut(redactor.out(description(trouble)), LONGEST);
+        return TokenRedactor.cut(redactor.withoutLaunchValues().out(description(trouble)), LONGEST);
     }
 
     private static String description(IOException trouble) {

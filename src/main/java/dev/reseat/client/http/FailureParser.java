@@ -70,7 +70,8 @@ public final class FailureParser {
     private static VaultFailure redirected(ReadResponse reply, FailedRequest tried) {
         String location = reply.headers().get("Location");
         if (reply.status() == 307 && !OWN_STATUS.contains(tried.path())) {
-            return new VaultFailure.Standby(tried, reply.redactor().fit(pointedTo(location)));
+            return new VaultFailure.Standby(
+                    tried, reply.redactor().withoutLaunchValues().fit(pointedTo(location)));
         }
         HttpUrl asked = reply.question().url();
         HttpUrl to = location == null ? null : asked.resolve(location);

@@ -57,6 +57,12 @@ public final class LaunchValues {
 
     private static final Pattern WORDS = Pattern.compile("[A-Za-z ./:-]++");
 
+    /// Matches a name or a path, without the full stop of its sentence.
+    private static final Pattern PATH = Pattern.compile("(?:\\.?+[\\p{L}\\d_/-])++");
+
+    /// Go's words before the path of a program that it can't start.
+    private static final String STARTS = "fork/exec ";
+
     private final Set<String> values = ConcurrentHashMap.newKeySet();
 
     /// The lengths of the values by their first characters, longest first. So a search takes no longer with more values.
@@ -150,7 +156,7 @@ public final class LaunchValues {
         }
     }
 
-    /// Returns the positions of the values in a text. Leaves out those that are words of the error's known cause.
+    /// Returns the positions of the values in a text. Leaves out those in names, and words of the error's known cause.
     BitSet find(String text) {
         BitSet found = new BitSet();
         if (values.isEmpty()) {
@@ -163,6 +169,7 @@ public final class LaunchValues {
             at += Math.max(1, length);
         }
         if (!found.isEmpty()) {
+            keepNames(text, found);
             keepCause(text, found);
         }
         return found;
@@ -194,6 +201,34 @@ public final class LaunchValues {
                 && at < text.length()
                 && Character.isLetterOrDigit(text.charAt(at))
                 && !text.startsWith("\\", at - 1);
+    }
+
+    /// A value such as `eu-west` must not garble the mount `aws-eu-west/`, or a program's path, which cures quote in commands.
+    private void keepNames(String text, BitSet found) {
+        BitSet named = new BitSet();
+        Matcher path = PATH.matcher(text);
+        while (path.find()) {
+            int at = path.start();
+            List<String> parts = List.of(path.group().split("/", -1));
+            if (text.startsWith(STARTS, at - STARTS.length())
+                    || (text.charAt(at) == '/'
+                            && !text.startsWith("//", at)
+                            && !parts.getLast().isEmpty()
+                            && isName(parts.getLast()))) {
+                named.set(at, path.end());
+            }
+            for (String part : parts) {
+                named.set(at, at + part.length(), named.get(at) || isName(part));
+                at += part.length() + 1;
+            }
+        }
+        int end = 0;
+        for (int start = found.nextSetBit(0); start >= 0; start = found.nextSetBit(end)) {
+            end = found.nextClearBit(start);
+            if (named.get(start, end).cardinality() == end - start) {
+                found.clear(start, end);
+            }
+        }
     }
 
     /// A value such as `read-only` must not hide the cause *read-only file system* from the guide.

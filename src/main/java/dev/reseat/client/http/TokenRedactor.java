@@ -76,6 +76,11 @@ public final class TokenRedactor {
                 Stream.concat(secrets.stream(), LaunchValues.variables(entry)), launchValues);
     }
 
+    /// Returns a redactor for an address, or an error of this computer. No plugin speaks there, so a launch value stands by chance.
+    public TokenRedactor withoutLaunchValues() {
+        return new TokenRedactor(secrets.stream(), new LaunchValues());
+    }
+
     /// Returns the values that all redactors of this connection share.
     public LaunchValues launchValues() {
         return launchValues;

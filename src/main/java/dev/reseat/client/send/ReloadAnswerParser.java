@@ -47,7 +47,9 @@ final class ReloadAnswerParser {
                             + " MiB, which no server says of a reload");
         }
         if (status == 301 || status == 307) {
-            String to = redactor.fit(FailureParser.pointedTo(answer.headers().get("Location")));
+            String to =
+                    redactor.withoutLaunchValues()
+                            .fit(FailureParser.pointedTo(answer.headers().get("Location")));
             return new Answer.Refused(
                     status, to, "the server pointed elsewhere, and nothing was sent there");
         }

@@ -87,6 +87,56 @@ class LaunchValuesTest {
     }
 
     @Test
+    void aValueStaysInsideANameAndInAProgramsPath() {
+        TokenRedactor redactor = knowing("--site=acme-prod", "--region=eu-west", "Value-1");
+        redactor.launchValues()
+                .addEntry(JSON.valueToTree(Map.of("name", "aws-eu-west", "command", "lab_linux")));
+
+        for (String words :
+                List.of(
+                        "no handler for route \"team/aws-eu-west/\". It ran aws-eu-west.",
+                        "fork/exec /opt/acme-prod/plugins/other-eu-west: permission denied",
+                        "lstat /opt/acme-prod/.plugins/lab_linux: no such file or directory")) {
+            assertEquals(words, redactor.out(words));
+        }
+        assertEquals(
+                "bad ***, x-***, /keys/***/, aws-eu-west/*** or https://h/***/lab_linux",
+                redactor.out(
+                        "bad eu-west, x-Value-1, /keys/Value-1/, aws-eu-west/Value-1 or https://h/Value-1/lab_linux"));
+    }
+
+    /// Reseat follows a standby's redirect, and tells where a connection failed.
+    @Test
+    void aValueStaysInsideAnAddress() throws IOException {
+        String active = "http://127.0.0.1:1/acme-prod";
+        try (PlayedCluster played = new PlayedCluster()) {
+            played.answer(
+                    "sys/plugins/catalog/secret/lab",
+                    "{\"data\":{\"command\":\"lab\",\"args\":[\"--site=acme-prod\"]}}");
+            played.server()
+                    .play(
+                            "GET",
+                            "/v1/sys/plugins/catalog/secret/other",
+                            () ->
+                                    new MockResponse.Builder()
+                                            .code(307)
+                                            .addHeader("Location", active + "/v1/sys")
+                                            .build());
+            HttpCluster cluster = played.cluster(Namespace.ROOT);
+            NodeAddress node = played.server().address();
+
+            cluster.readProgram(node, PluginType.SECRET, "lab", "v1.0.0");
+            Object redirected = cluster.readProgram(node, PluginType.SECRET, "other", "v1.0.0");
+
+            assertTrue(redirected.toString().contains(active), redirected::toString);
+        }
+        String refused = "Failed to connect to " + active;
+        assertTrue(
+                ConnectionErrors.words(new IOException(refused), knowing("acme-prod"))
+                        .contains(active));
+    }
+
+    @Test
     void aProbeThatIsAnsweredBeforeTheCatalogEntryQuotesNoArgument() throws IOException {
         try (PlayedCluster played = new PlayedCluster()) {
             Replay server = played.server();
