@@ -270,7 +270,9 @@ final class ChangeWorkflow {
             rehearses = false;
         }
         if (rehearses) {
-            session.rehearsalRisk().ifPresent(risk -> out.say(Tone.WARNING, risk));
+            // It holds for every rehearsal, but is likely only on other storage than raft.
+            Tone tone = now.snapshot().raft().known().isPresent() ? Tone.PLAIN : Tone.WARNING;
+            session.rehearsalRisk().ifPresent(risk -> out.say(tone, risk));
         }
         return new Reviewed(plan, rehearses);
     }

@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -67,6 +68,21 @@ class HealthySiteTest {
             planRemoval(cluster, new PluginBuild("v1.4.2", oldSum));
         }
         assertEquals(List.of(), unexpected);
+    }
+
+    @Test
+    void aRehearsalOnRaftNamesItsRiskWithoutYellow() throws IOException {
+        try (PracticeCluster cluster =
+                PracticeCluster.start(SimulatedServer.OPENBAO_2_7_2, BadDay.ALL_WELL)) {
+            CommandUser user = new CommandUser(folder).at(cluster).types();
+            user.environment.put("TERM", "xterm");
+            String out =
+                    user.run("reload --mount acme-edge/ --to v1.5.0 --rehearse --dry-run")
+                            .ends(0)
+                            .out();
+            assertTrue(out.contains("\u001b["), out);
+            assertTrue(out.lines().anyMatch(l -> l.startsWith("If the running build writes")), out);
+        }
     }
 
     private Result plan(CommandUser user, String command, Code... allowed) {
