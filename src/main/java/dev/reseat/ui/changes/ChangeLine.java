@@ -68,8 +68,8 @@ record ChangeLine(Icon icon, String title, String what, String time, Subject of)
         Subject.Kind kind = c.subject().kind();
         // Arguments have no value that could be named.
         if (c.back() && c.aspect() != Aspect.ARGUMENTS) {
-            return Messages.text(
-                    c.after().isEmpty() ? "changes.cameAndWent" : "changes.back", c.after());
+            String back = c.aspect() == Aspect.ASKS ? "changes.asksAgain" : "changes.back";
+            return Messages.text(c.after().isEmpty() ? "changes.cameAndWent" : back, c.after());
         }
         if (c.aspect() == Aspect.PRESENCE && c.after().isEmpty()) {
             return Messages.text(kind.went, c.before());

@@ -48,6 +48,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ChangesModelTest {
@@ -265,6 +266,17 @@ class ChangesModelTest {
                         "auth/corp/: changed, now v0.9.1 again",
                         "auth/corp/: needs reload, was as configured"),
                 Set.copyOf(lines()));
+    }
+
+    @Test
+    void aMoveAndItsWayBackGiveNoLineTwice() {
+        Subject mount = Subject.of(CHANGED.auths().known().orElseThrow().getFirst());
+        assertEquals(
+                List.of("changed, now v1.0.0 again", "changed, now set to v1.0.0 again"),
+                Stream.of(Change.Aspect.RUNS, Change.Aspect.ASKS)
+                        .map(a -> new Change(mount, a, "v1.0.0", "v1.0.0", SampleCluster.READ, 2))
+                        .map(ChangeLine::what)
+                        .toList());
     }
 
     @Test
