@@ -76,7 +76,7 @@ public final class TokenRedactor {
                 Stream.concat(secrets.stream(), LaunchValues.variables(entry)), launchValues);
     }
 
-    /// Returns a redactor for an address, or an error of this computer. No plugin speaks there, so a launch value stands by chance.
+    /// Returns a redactor for texts in which no plugin speaks, such as addresses. A launch value stands there by chance.
     public TokenRedactor withoutLaunchValues() {
         return new TokenRedactor(secrets.stream(), new LaunchValues());
     }

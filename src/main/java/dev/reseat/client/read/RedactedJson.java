@@ -30,7 +30,8 @@ record RedactedJson(String json, List<String> paths) {
     private static final JsonMapper JSON = new JsonMapper();
 
     static RedactedJson of(JsonNode object, TokenRedactor redactor) {
-        JsonNode copy = redacted(object, redactor);
+        // Launch values are withheld by their fields. In an address or a name they stand by chance.
+        JsonNode copy = redacted(object, redactor.withoutLaunchValues());
         List<String> paths = new ArrayList<>();
         withhold("", copy, paths);
         DefaultPrettyPrinter lines =
