@@ -112,7 +112,7 @@ class ConnectionPicturesTest {
                         "connections-reload",
                         w -> w.show(cluster("")).choose(List.of(LEDGER)),
                         "db-ledger/ › oracle-main",
-                        "must start oracle-db v0.11.0 again"),
+                        "reopens"),
                 picture(
                         "connections-need-reload",
                         w -> w.show(cluster("v0.12.0")).open(new DetailsTarget.OfMount(LEDGER)),
