@@ -28,7 +28,7 @@ public final class SecretPatterns {
     /// Matches the `@` before a host, and not before an image's digest or a Go module's version.
     private static final String AT_HOST = "@(?!sha256:|v\\d++\\.\\d)";
 
-    private static final String PASSWORD = "(?:password|passwd|pwd|passphrase)";
+    private static final String PASSWORD = "(?:password|passwd|pwd|passphrase|bindpass)";
 
     private static final String SECRET_NAME =
             "(?:%s|secret|token|secret[_-]?id|(?:api|access|account|private|secret)[_-]?key)"
@@ -107,6 +107,8 @@ public final class SecretPatterns {
                     // A map or struct as Go prints it.
                     new Form(":", PASSWORD + ":(?![\\\\/])(" + BARE + ")"),
                     new Form(":", SECRET_NAME + ":(?=\\\\?\"\\S)(" + QUOTED + ")"),
+                    // A dictionary as Python prints it.
+                    new Form("'", SECRET_NAME + "' ?: ?'((?:[^'\\\\\\n]|\\\\.)++)"),
                     // JSON, also inside a quoted text.
                     new Form(
                             "\"",

@@ -37,6 +37,7 @@ class SecretPatternsTest {
         {"user":"app","password":"«one \\" two»","client_secret": "«three»","pwd":«1234»}
         body "{\\"password\\":\\"«one two»\\",\\"user\\":\\"app\\"}" is invalid
         bad config map[password:«one» user:app] {User:app Password:«two»}
+        bad {'user': 'app', 'password': '«one two»'} and bindpass=«three»
         bad main.Config{User:"app", Password:«"one two"», ClientSecret:«"three"», Token:""}
         desc = "bad {Password:«\\"one\\"», Host:\\"db\\"}"
         token «eyJhbGciOiJub25lIn0.eyJzdWIiOiJhIn0.c2ln» expired, as did «eyJhbGciOiJub25lIn0.eyJzdWIiOiJhIn0».
