@@ -21,6 +21,7 @@ import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Site;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Past reloads that touched the shown item. Read in the background when another item is opened or the journal changes, but not
 /// for new snapshots. FX thread only.
@@ -63,7 +64,16 @@ final class MountHistory extends BackgroundQuery<MountHistory.Result> {
                 return card.with(TextLine.muted(trouble.isEmpty() ? none : trouble));
             }
             return card.with(
-                    panel.some("details-past-more", runs, 4, run -> row(panel, run, here)));
+                    panel.someInLines("details-past-more", runs, 4, run -> rows(panel, run, here)));
+        }
+
+        /// Gives a run's name a row of its own, because the links leave it little room. A mount's runs need no name.
+        private Stream<Fact> rows(Panel panel, Journal.Summary run, Namespace here) {
+            if (what.filter(MountHistory::ofMount).isPresent()) {
+                return Stream.of(row(panel, run));
+            }
+            String id = "details-subject-" + run.run().value();
+            return Stream.of(row(panel, run), new Fact(id, subject(run, here), ""));
         }
 
         private static String subject(Journal.Summary run, Namespace here) {
@@ -73,15 +83,11 @@ final class MountHistory extends BackgroundQuery<MountHistory.Result> {
                     : Messages.text("details.past.in", run.what(), there.label());
         }
 
-        private Fact row(Panel panel, Journal.Summary run, Namespace here) {
+        private Fact row(Panel panel, Journal.Summary run) {
             BadgeText badge = badges.of(run);
             String id = run.run().value();
             String when = panel.date(run.begunAt());
-            String said =
-                    what.filter(MountHistory::ofMount).isPresent()
-                            ? badge.word()
-                            : badge.word() + " · " + subject(run, here);
-            return Fact.state("details-run-" + id, when, badge.tone(), said, badge.why())
+            return Fact.state("details-run-" + id, when, badge.tone(), badge.word(), badge.why())
                     .inWords()
                     .with(
                             Action.link(

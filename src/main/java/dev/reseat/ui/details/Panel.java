@@ -95,8 +95,13 @@ record Panel(DetailsActions model, ZoneId zone, Predicate<String> open) {
     ///
     /// @param id of the link
     <T> List<Fact> some(String id, List<T> items, int few, Function<T, Fact> row) {
+        return someInLines(id, items, few, item -> Stream.of(row.apply(item)));
+    }
+
+    /// Works like [#some], for items that take several rows.
+    <T> List<Fact> someInLines(String id, List<T> items, int few, Function<T, Stream<Fact>> lines) {
         int shown = open.test(id) ? MOST : few;
-        Stream<Fact> rows = items.stream().limit(shown).map(row);
+        Stream<Fact> rows = items.stream().limit(shown).flatMap(lines);
         if (items.size() <= shown) {
             return rows.toList();
         }

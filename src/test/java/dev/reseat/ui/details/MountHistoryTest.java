@@ -60,9 +60,10 @@ class MountHistoryTest extends DetailsSetup {
         opening.open(CORP_SSO);
 
         assertEquals(
-                Set.of("verified · auth/corp/", "verified · auth/corp/ (namespace root)"),
+                Set.of("auth/corp/", "auth/corp/ (namespace root)"),
                 model.cards().getLast().facts().stream()
-                        .map(Fact::value)
+                        .filter(fact -> fact.state().isEmpty())
+                        .map(Fact::name)
                         .collect(Collectors.toSet()));
     }
 
