@@ -55,7 +55,7 @@ class FileEncodingsTest {
     }
 
     private static void assertRefused(String says, Executable reading) {
-        assertSays(says, assertThrows(IOException.class, reading).getMessage());
+        assertSays(says, String.valueOf(assertThrows(IOException.class, reading).getMessage()));
     }
 
     private static void assertSays(String says, Object said) {

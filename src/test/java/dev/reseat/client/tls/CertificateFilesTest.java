@@ -90,7 +90,9 @@ class CertificateFilesTest {
         OURS.pem(file);
         Files.writeString(file, Files.readString(file), StandardCharsets.UTF_16LE);
 
-        String why = assertThrows(IOException.class, () -> Trust.chosen(file)).getMessage();
+        String why =
+                String.valueOf(
+                        assertThrows(IOException.class, () -> Trust.chosen(file)).getMessage());
 
         assertTrue(why.endsWith("save it in UTF-8"), why);
     }

@@ -6,6 +6,7 @@ import dev.reseat.ui.kit.card.CardStack;
 import dev.reseat.ui.text.Messages;
 import dev.reseat.ui.text.Tone;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
@@ -24,7 +25,9 @@ final class ScrollHint extends Label {
     private final ObjectProperty<@Nullable Node> last = new SimpleObjectProperty<>();
 
     private final ObservableValue<Double> lastEnd =
-            last.flatMap(Node::boundsInParentProperty).map(Bounds::getMaxY).orElse(0.0);
+            last.flatMap(card -> Objects.requireNonNull(card).boundsInParentProperty())
+                    .map(Bounds::getMaxY)
+                    .orElse(0.0);
     private String hint = "";
 
     /// @param stack a child of the pane's content
