@@ -48,7 +48,6 @@ public final class ConnectionsBenchmark {
         }
     }
 
-    /// Skips the login, whose idle sessions would fill the database.
     private static void connect(DevServer server, Postgres postgres, String name) {
         server.api()
                 .post(
@@ -57,9 +56,9 @@ public final class ConnectionsBenchmark {
                                 "plugin_name",
                                 "postgresql-database-plugin",
                                 "connection_url",
-                                postgres.url("postgres"),
-                                "verify_connection",
-                                false))
+                                postgres.url("postgres")))
                 .ok();
+        // closes the idle session of that login, or they would fill the database
+        server.api().post("sys/plugins/reload/backend", Map.of("mounts", "db/")).ok();
     }
 }

@@ -73,7 +73,7 @@ record WindowTimes(RaftCluster cluster) {
                             null);
             ReloadPlan plan = operator.plan(Plans.moving(choice, version));
             Instant confirmed = Instant.now();
-            ReloadRun run = operator.run(plan);
+            ReloadRun run = operator.runWithoutOverride(plan);
             if (run.verdict().orElseThrow().word() != Verdict.Word.VERIFIED) {
                 throw new IllegalStateException("the move isn't verified: " + run.verdict());
             }
