@@ -38,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Holds the round trips of an ordinary day on three nodes with twelve mounts. A user over a VPN waits for each line of the scripts
-/// in `round-trips`, so a new line needs a reason in `performance.md`. The time to open a connection isn't part of them.
+/// in `round-trips`, so a new line needs a reason in the benchmarks' README. The time to open a connection isn't part of them.
 class RoundTripsTest {
     private static final List<String> MOUNTS =
             IntStream.range(0, 12).mapToObj(i -> "lab-" + i + "/").toList();
