@@ -80,7 +80,9 @@ class NodeByNodeOlderRealTest {
 
             Findings found = new Findings(operator.run(plan)).is(Verdict.Word.ACCEPTED);
 
-            assertTrue(found.verdict().beside().contains("Restart "), found::whole);
+            assertTrue(
+                    found.verdict().beside().contains("no reload brings the changed version"),
+                    found::whole);
         }
         Insides after = Insides.of(cluster, "tuned/");
         assertEquals("v1.1.0", after.at(cluster.active(), "tuned/").version());
