@@ -52,12 +52,7 @@ class KubernetesRealTest extends ThroughPods {
     @Test
     void withoutTheRightToListNodesKubernetesNamesThemAndTheTokenIsRevokedAfterClosing() {
         String token = Tokens.reading(pods.raft().api(), "sys/mounts");
-        pods.raft()
-                .nodes()
-                .forEach(node ->
-                        Await.until(
-                                "the token is known",
-                                () -> node.api().as(token).get("sys/mounts").status() == 200));
+        Tokens.awaitOnAllNodes(pods.raft());
         Operator operator = signIn(token);
         try (operator) {
             assertEquals(ALL_WELL, nodes(operator));

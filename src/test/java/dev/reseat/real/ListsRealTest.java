@@ -150,8 +150,8 @@ class ListsRealTest {
     @Test
     void aLimitedTokenSeesWhatItMayAndIsToldWhatItLacks(RaftCluster cluster) {
         String token =
-                Tokens.with(
-                        cluster.api(),
+                Tokens.onAllNodes(
+                        cluster,
                         "lists-limited",
                         """
                         path "sys/mounts" { capabilities = ["read"] }
@@ -180,7 +180,7 @@ class ListsRealTest {
 
     @Test
     void withoutTheRightToTheNodesTheAskedOneIsShown(RaftCluster cluster) {
-        String token = Tokens.with(cluster.api(), "lists-nothing", "");
+        String token = Tokens.onAllNodes(cluster, "lists-nothing", "");
         ServerNode active = cluster.active();
         try (Operator operator = Operator.at(active.address(), token)) {
             Part.Partial<List<Node>> part =

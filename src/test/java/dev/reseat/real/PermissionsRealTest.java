@@ -32,7 +32,7 @@ class PermissionsRealTest {
     private static final String FIRST = "Read and reload";
 
     private static Operator operator(RaftCluster cluster, String name, String policy) {
-        return Operator.at(cluster.active().address(), Tokens.with(cluster.api(), name, policy));
+        return Operator.at(cluster.active().address(), Tokens.onAllNodes(cluster, name, policy));
     }
 
     @Test

@@ -197,8 +197,8 @@ class RehearsalRealTest {
         cluster.setUp().tune("auth/tried", "v1.1.0");
         processes = processes(cluster);
         String token =
-                Tokens.with(
-                        cluster.api(),
+                Tokens.onAllNodes(
+                        cluster,
                         "rehearses",
                         Policies.of("Read and reload", "Rehearse a new version"));
         try {

@@ -85,8 +85,8 @@ abstract class ThroughPods {
     @Test
     void aRehearsalAndAReloadReachEveryNodeAndEndNoForward() {
         String token =
-                Tokens.with(
-                        pods.raft().api(),
+                Tokens.onAllNodes(
+                        pods.raft(),
                         "rehearses",
                         Policies.of("Read and reload", "Rehearse a new version"));
         try (Upgrade upgrade = new Upgrade(pods.raft());
