@@ -109,8 +109,6 @@ public record RunningNodes(ClusterSnapshot snapshot) {
     }
 
     private Optional<ExternalMounts.Host> withoutOwnAnswer(Node node) {
-        return snapshot.external().hosts().stream()
-                .filter(host -> node.asked().equals(host.asked()) && host.reply() != Reply.OWN)
-                .findFirst();
+        return snapshot.external().withoutOwnAnswer(node.asked());
     }
 }

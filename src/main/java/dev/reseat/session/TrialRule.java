@@ -29,6 +29,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Decides which builds of a plan are tried first: those whose failed start would take down what works. Pure.
@@ -126,6 +128,11 @@ final class TrialRule {
                     .rows()
                     .forEach(row -> rows.put(new Place(row.node(), row.mount()), row));
         }
+        Set<PlannedNode> withoutOwnAnswer =
+                plan.nodes().stream()
+                        .filter(node ->
+                                snapshot.external().withoutOwnAnswer(node.asked()).isPresent())
+                        .collect(Collectors.toSet());
         Map<PluginChange, FirstTrial> byBuild = new LinkedHashMap<>();
         for (PlannedMount mount : plan.mounts()) {
             Assessment.Assessed seen = now.mount(mount.path()).orElse(null);
@@ -141,6 +148,7 @@ final class TrialRule {
                         new FirstTrial(
                                 new PluginChange(mount.path().type(), mount.plugin(), from, to),
                                 standbys,
+                                withoutOwnAnswer,
                                 !seen.mount().options().isEmpty()),
                         TrialRule::joined);
             }
@@ -160,6 +168,7 @@ final class TrialRule {
                 Stream.concat(first.standbys().stream(), next.standbys().stream())
                         .distinct()
                         .toList(),
+                first.withoutOwnAnswer(),
                 first.hasOptions() || next.hasOptions());
     }
 

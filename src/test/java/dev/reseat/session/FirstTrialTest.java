@@ -36,6 +36,8 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.ExternalMounts.Host;
+import dev.reseat.vault.snapshot.ExternalMounts.Reply;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.traits.ServerTraits;
@@ -158,6 +160,26 @@ class FirstTrialTest {
                 cluster(BAO_2_7, Plans.OLD, OWN_FILE).withNodes(Example.known(nodes));
 
         assertEquals(List.of("bao-1"), standbys(tried(mixed, Plans.NEW)));
+    }
+
+    @Test
+    void aStandbyThatForwardsThisTokenIsStillAskedAndTheTrialKnowsThat() {
+        List<Host> hosts =
+                List.of(
+                        new Host("bao-1", Example.address("bao-1"), "", Reply.OWN),
+                        new Host("bao-2", Example.address("bao-2"), "it forwards", Reply.NOT_OWN));
+        ExternalMounts read =
+                new ExternalMounts(List.of(), List.of(), Map.of(), 0, Set.of(), hosts);
+
+        List<FirstTrial> trials =
+                tried(
+                        cluster(BAO_2_7, Plans.OLD, OWN_FILE).withExternal(Example.known(read)),
+                        Plans.NEW);
+
+        assertEquals(List.of("bao-1", "bao-2"), standbys(trials));
+        assertEquals(
+                List.of("bao-2"),
+                trials.getFirst().withoutOwnAnswer().stream().map(PlannedNode::name).toList());
     }
 
     @Test

@@ -3,14 +3,21 @@ package dev.reseat.reload.rehearsal;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.plan.PluginChange;
 import java.util.List;
+import java.util.Set;
 
 /// A build that is tried before a plan changes anything.
 ///
 /// @param standbys the standbys to ask; empty to rehearse at the only node that runs plugins
+/// @param withoutOwnAnswer the nodes that gave this token no answer of their own. They may redirect without a start.
 /// @param hasOptions true if a mount has options, which no trial passes on
-public record FirstTrial(PluginChange change, List<PlannedNode> standbys, boolean hasOptions) {
+public record FirstTrial(
+        PluginChange change,
+        List<PlannedNode> standbys,
+        Set<PlannedNode> withoutOwnAnswer,
+        boolean hasOptions) {
     public FirstTrial {
         standbys = List.copyOf(standbys);
+        withoutOwnAnswer = Set.copyOf(withoutOwnAnswer);
     }
 
     public boolean rehearses() {

@@ -73,7 +73,7 @@ final class StandbyQuestion {
     /// @return the answers, for the record
     Map<PlannedNode, Answer> ask(List<PlannedNode> standbys) {
         Map<PlannedNode, Answer> answers = send(standbys, request());
-        answers.forEach((standby, answer) -> outcomes.put(standby, outcome(answer)));
+        answers.forEach((standby, answer) -> outcomes.put(standby, outcome(standby, answer)));
         return answers;
     }
 
@@ -101,7 +101,10 @@ final class StandbyQuestion {
         return answers;
     }
 
-    private Outcome outcome(Answer answer) {
+    private Outcome outcome(PlannedNode standby, Answer answer) {
+        if (redirected(answer) && trial.withoutOwnAnswer().contains(standby)) {
+            return new CannotTell("it may have redirected the request without starting the plugin");
+        }
         Optional<String> error = TemporaryMountRequests.error(answer);
         if (error.isEmpty() || redirected(answer)) {
             return new Starts();

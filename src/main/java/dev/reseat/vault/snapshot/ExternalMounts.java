@@ -7,6 +7,7 @@ import dev.reseat.vault.plugins.PluginBuild;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +57,13 @@ public record ExternalMounts(
 
     public ExternalMounts(List<Row> rows, List<String> gaps) {
         this(rows, gaps, Map.of());
+    }
+
+    /// Returns the node at this address if it was asked, and gave this token no answer of its own.
+    public Optional<Host> withoutOwnAnswer(NodeAddress node) {
+        return hosts.stream()
+                .filter(host -> node.equals(host.asked()) && host.reply() != Reply.OWN)
+                .findFirst();
     }
 
     /// A node that runs plugins.

@@ -30,6 +30,7 @@ import dev.reseat.vault.answer.PlannedRequest;
 import dev.reseat.vault.snapshot.NodeRole;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -69,7 +70,11 @@ class FirstTrialRequestsTest {
     }
 
     private List<Outcome> tryFirst(List<PlannedNode> standbys, boolean hasOptions) {
-        FirstTrial trial = new FirstTrial(PluginChange.of(plan).getFirst(), standbys, hasOptions);
+        return outcomes(
+                new FirstTrial(PluginChange.of(plan).getFirst(), standbys, Set.of(), hasOptions));
+    }
+
+    private List<Outcome> outcomes(FirstTrial trial) {
         return rehearsal.tryFirst(plan, trial).trials().stream().map(Trial::outcome).toList();
     }
 
@@ -117,6 +122,25 @@ class FirstTrialRequestsTest {
 
         assertInstanceOf(CannotTell.class, ask(false).getLast());
         assertEquals(1, sent("POST", "/v1/sys/mounts/").size());
+    }
+
+    @Test
+    void aStandbyWithoutOwnAnswerCanFailTheTrialButItsRedirectShowsNoStart() {
+        List<PlannedNode> standbys = plan.nodes().subList(1, 3);
+        FirstTrial trial =
+                new FirstTrial(
+                        PluginChange.of(plan).getFirst(),
+                        standbys,
+                        Set.of(standbys.getLast()),
+                        false);
+
+        lastStandbyAnswers(REDIRECT, REDIRECT);
+        List<Outcome> redirected = outcomes(trial);
+        assertEquals(new Starts(), redirected.getFirst());
+        assertInstanceOf(CannotTell.class, redirected.getLast());
+
+        lastStandbyAnswers(REDIRECT, failed("checksums did not match"));
+        assertInstanceOf(WouldFail.class, outcomes(trial).getLast());
     }
 
     @Test
