@@ -109,6 +109,8 @@ public record RunningNodes(ClusterSnapshot snapshot) {
     }
 
     private Optional<ExternalMounts.Host> withoutOwnAnswer(Node node) {
-        return snapshot.external().withoutOwnAnswer(node.asked());
+        return snapshot.external().hosts().stream()
+                .filter(host -> node.asked().equals(host.asked()) && host.reply() != Reply.OWN)
+                .findFirst();
     }
 }

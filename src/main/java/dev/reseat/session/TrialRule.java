@@ -128,10 +128,9 @@ final class TrialRule {
                     .rows()
                     .forEach(row -> rows.put(new Place(row.node(), row.mount()), row));
         }
-        Set<PlannedNode> withoutOwnAnswer =
+        Set<PlannedNode> withOwnAnswer =
                 plan.nodes().stream()
-                        .filter(node ->
-                                snapshot.external().withoutOwnAnswer(node.asked()).isPresent())
+                        .filter(node -> snapshot.external().answersItself(node.asked()))
                         .collect(Collectors.toSet());
         Map<PluginChange, FirstTrial> byBuild = new LinkedHashMap<>();
         for (PlannedMount mount : plan.mounts()) {
@@ -148,7 +147,7 @@ final class TrialRule {
                         new FirstTrial(
                                 new PluginChange(mount.path().type(), mount.plugin(), from, to),
                                 standbys,
-                                withoutOwnAnswer,
+                                withOwnAnswer,
                                 !seen.mount().options().isEmpty()),
                         TrialRule::joined);
             }
@@ -168,7 +167,7 @@ final class TrialRule {
                 Stream.concat(first.standbys().stream(), next.standbys().stream())
                         .distinct()
                         .toList(),
-                first.withoutOwnAnswer(),
+                first.withOwnAnswer(),
                 first.hasOptions() || next.hasOptions());
     }
 

@@ -27,6 +27,7 @@ import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
 import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
@@ -178,8 +179,19 @@ class FirstTrialTest {
 
         assertEquals(List.of("bao-1", "bao-2"), standbys(trials));
         assertEquals(
-                List.of("bao-2"),
-                trials.getFirst().withoutOwnAnswer().stream().map(PlannedNode::name).toList());
+                List.of("bao-1"),
+                trials.getFirst().withOwnAnswer().stream().map(PlannedNode::name).toList());
+    }
+
+    @Test
+    void noStandbyCountsAsAnsweringItselfWhileItsMountsAreUnread() {
+        List<FirstTrial> trials =
+                tried(
+                        cluster(BAO_2_7, Plans.OLD, OWN_FILE).withExternal(new Part.Awaited<>()),
+                        Plans.NEW);
+
+        assertEquals(List.of("bao-1", "bao-2"), standbys(trials));
+        assertEquals(Set.of(), trials.getFirst().withOwnAnswer());
     }
 
     @Test

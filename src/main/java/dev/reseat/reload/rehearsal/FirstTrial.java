@@ -8,16 +8,16 @@ import java.util.Set;
 /// A build that is tried before a plan changes anything.
 ///
 /// @param standbys the standbys to ask; empty to rehearse at the only node that runs plugins
-/// @param withoutOwnAnswer the nodes that gave this token no answer of their own. They may redirect without a start.
+/// @param withOwnAnswer the nodes that have answered this token themselves. Any other may redirect without a start.
 /// @param hasOptions true if a mount has options, which no trial passes on
 public record FirstTrial(
         PluginChange change,
         List<PlannedNode> standbys,
-        Set<PlannedNode> withoutOwnAnswer,
+        Set<PlannedNode> withOwnAnswer,
         boolean hasOptions) {
     public FirstTrial {
         standbys = List.copyOf(standbys);
-        withoutOwnAnswer = Set.copyOf(withoutOwnAnswer);
+        withOwnAnswer = Set.copyOf(withOwnAnswer);
     }
 
     public boolean rehearses() {

@@ -102,7 +102,7 @@ final class StandbyQuestion {
     }
 
     private Outcome outcome(PlannedNode standby, Answer answer) {
-        if (redirected(answer) && trial.withoutOwnAnswer().contains(standby)) {
+        if (redirected(answer) && !trial.withOwnAnswer().contains(standby)) {
             return new CannotTell("it may have redirected the request without starting the plugin");
         }
         Optional<String> error = TemporaryMountRequests.error(answer);

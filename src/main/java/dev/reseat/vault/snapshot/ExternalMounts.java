@@ -7,7 +7,6 @@ import dev.reseat.vault.plugins.PluginBuild;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -59,11 +58,10 @@ public record ExternalMounts(
         this(rows, gaps, Map.of());
     }
 
-    /// Returns the node at this address if it was asked, and gave this token no answer of its own.
-    public Optional<Host> withoutOwnAnswer(NodeAddress node) {
+    /// Returns true if the node at this address was asked, and has answered this token itself.
+    public boolean answersItself(NodeAddress node) {
         return hosts.stream()
-                .filter(host -> node.equals(host.asked()) && host.reply() != Reply.OWN)
-                .findFirst();
+                .anyMatch(host -> node.equals(host.asked()) && host.reply() == Reply.OWN);
     }
 
     /// A node that runs plugins.

@@ -71,7 +71,11 @@ class FirstTrialRequestsTest {
 
     private List<Outcome> tryFirst(List<PlannedNode> standbys, boolean hasOptions) {
         return outcomes(
-                new FirstTrial(PluginChange.of(plan).getFirst(), standbys, Set.of(), hasOptions));
+                new FirstTrial(
+                        PluginChange.of(plan).getFirst(),
+                        standbys,
+                        Set.copyOf(standbys),
+                        hasOptions));
     }
 
     private List<Outcome> outcomes(FirstTrial trial) {
@@ -131,7 +135,7 @@ class FirstTrialRequestsTest {
                 new FirstTrial(
                         PluginChange.of(plan).getFirst(),
                         standbys,
-                        Set.of(standbys.getLast()),
+                        Set.of(standbys.getFirst()),
                         false);
 
         lastStandbyAnswers(REDIRECT, REDIRECT);
