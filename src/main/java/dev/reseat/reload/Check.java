@@ -126,7 +126,7 @@ public record Check(
         STANDBYS_FIRST,
         /// A mount becomes writable while it is down on standbys. The plan is sent only if the user overrides this.
         DOWN_ON_STANDBYS,
-        /// The same may happen, and no order of reloads is known to prevent it.
+        /// The same may happen, but Reseat can't see the mount on the standbys.
         WRITES_MAY_CRASH,
 
         // Trials of a new version

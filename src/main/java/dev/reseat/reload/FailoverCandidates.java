@@ -8,12 +8,18 @@ import java.util.List;
 /// Finds out if another node can take over, which is the remedy for a mount that can't save. Pure.
 public record FailoverCandidates(ClusterSnapshot snapshot) {
     public boolean any() {
+        return !all().isEmpty();
+    }
+
+    /// Lists the nodes that can take over.
+    public List<Node> all() {
         return snapshot.nodes().known().orElse(List.of()).stream()
-                .anyMatch(n ->
+                .filter(n ->
                         !n.active()
                                 && !n.seal().closed()
                                 && (n.failure().isEmpty() || (n.unrouted() && !n.absent()))
-                                && !cannotLead(n));
+                                && !cannotLead(n))
+                .toList();
     }
 
     /// Returns true if the server is known to have no other node, not even one that is away.

@@ -1,6 +1,7 @@
 package dev.reseat.session;
 
 import dev.reseat.history.RunReports;
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Reporting;
@@ -186,8 +187,9 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     }
 
     @Override
-    public RehearsalResult askNodes(Connection on, ReloadPlan plan, List<PluginChange> builds) {
-        return ProgramRow.ofAll(on.cluster(), plan, builds, threads);
+    public RehearsalResult askNodes(
+            Connection on, List<PlannedNode> nodes, List<PluginChange> builds) {
+        return ProgramRow.ofAll(on.cluster(), nodes, builds, threads);
     }
 
     @Override

@@ -27,9 +27,13 @@ final class KnownStarts {
     private Optional<LaterStarts> later = Optional.empty();
     private Optional<Asked> asked = Optional.empty();
 
+    /// @param stepDown true for a step-down, whose subject is that of any plan without external builds
     /// @param shown the snapshot at that time
     private record Asked(
-            RehearsedVersions.Subject subject, Assessment shown, RehearsalResult result) {}
+            RehearsedVersions.Subject subject,
+            boolean stepDown,
+            Assessment shown,
+            RehearsalResult result) {}
 
     /// Returns true if the nodes haven't been asked about a plan since this snapshot, and the token may ask. A file can have been copied
     /// since the last one.
@@ -47,7 +51,10 @@ final class KnownStarts {
     synchronized KnownStarts answered(ReloadPlan plan, Assessment shown, RehearsalResult result) {
         RehearsalResult kept =
                 about(plan).map(before -> result.after(before.result())).orElse(result);
-        asked = Optional.of(new Asked(RehearsedVersions.Subject.of(plan), shown, kept));
+        asked =
+                Optional.of(
+                        new Asked(
+                                RehearsedVersions.Subject.of(plan), plan.stepsDown(), shown, kept));
         KnownStarts copy = new KnownStarts();
         copy.asked = asked;
         copy.rehearsed = rehearsed;
@@ -58,7 +65,7 @@ final class KnownStarts {
 
     private Optional<Asked> about(ReloadPlan plan) {
         RehearsedVersions.Subject subject = RehearsedVersions.Subject.of(plan);
-        return asked.filter(a -> a.subject().equals(subject));
+        return asked.filter(a -> a.subject().equals(subject) && a.stepDown() == plan.stepsDown());
     }
 
     /// Returns all that is known about the programs of a plan and of its neighbors.

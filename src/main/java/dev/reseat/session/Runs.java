@@ -1,5 +1,6 @@
 package dev.reseat.session;
 
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunId;
@@ -58,10 +59,10 @@ public interface Runs {
     /// @return the events to append
     List<ReloadEvent> checkAgain(Connection on, ReloadRun run);
 
-    /// Asks each node of a plan if it has the programs of these builds. Changes nothing there.
+    /// Asks each node if it has the programs of these builds. Changes nothing there.
     ///
     /// @return no trials if the token may not ask
-    RehearsalResult askNodes(Connection on, ReloadPlan plan, List<PluginChange> builds);
+    RehearsalResult askNodes(Connection on, List<PlannedNode> nodes, List<PluginChange> builds);
 
     /// Tries one build before its plan changes anything.
     RehearsalResult tryFirst(Connection on, ReloadPlan plan, FirstTrial trial);

@@ -2,6 +2,7 @@ package dev.reseat.session;
 
 import dev.reseat.reload.Check;
 import dev.reseat.reload.EarlierRun;
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
@@ -28,6 +29,7 @@ import dev.reseat.reload.plan.Planner;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.plan.RehearsalLimits;
 import dev.reseat.reload.plan.StrandedMounts;
+import dev.reseat.reload.plan.SuccessorChecks;
 import dev.reseat.reload.rehearsal.FirstTrial;
 import dev.reseat.reload.rehearsal.FirstTrialText;
 import dev.reseat.reload.rehearsal.Rehearsal;
@@ -463,13 +465,19 @@ public final class Session {
 
     /// Returns what is known after the answer. Empty if there is nothing to ask.
     private Optional<KnownStarts> ask(ReloadPlan draft, Assessment now) {
-        if (PluginChange.startedBy(draft).isEmpty() || !connection.reaches(draft)) {
+        if (!connection.reaches(draft)
+                || (!draft.stepsDown() && PluginChange.startedBy(draft).isEmpty())) {
             return Optional.empty();
         }
         List<PluginChange> builds = PluginChange.neededFor(draft, now.snapshot());
+        List<PlannedNode> nodes =
+                draft.stepsDown() ? SuccessorChecks.toAsk(now.snapshot()) : draft.nodes();
+        if (builds.isEmpty() || nodes.isEmpty()) {
+            return Optional.empty();
+        }
         return Optional.of(
                 shared.starts()
-                        .answered(draft, now, shared.runs().askNodes(connection, draft, builds)));
+                        .answered(draft, now, shared.runs().askNodes(connection, nodes, builds)));
     }
 
     /// Finds the move that also has the mounts which a plan would leave down. Asks nobody.

@@ -100,7 +100,7 @@ class BadDaysFlowTest {
         ReloadPlan plan = operator.plan(choice);
         List<PluginChange> needed = PluginChange.neededFor(plan, operator.read());
 
-        RehearsalResult rows = ProgramRow.ofAll(operator.cluster(), plan, needed, threads);
+        RehearsalResult rows = ProgramRow.ofAll(operator.cluster(), plan.nodes(), needed, threads);
 
         assertEquals(
                 List.of("corp-sso v0.9.2 on bao-3"),
@@ -118,7 +118,7 @@ class BadDaysFlowTest {
 
         assertEquals(
                 List.of("bao-3"),
-                ProgramRow.ofAll(operator.cluster(), plan, PluginChange.of(plan), threads)
+                ProgramRow.ofAll(operator.cluster(), plan.nodes(), PluginChange.of(plan), threads)
                         .trials()
                         .stream()
                         .filter(RehearsalResult.Trial::fails)

@@ -1,5 +1,6 @@
 package dev.reseat.fakes;
 
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RunId;
@@ -204,10 +205,11 @@ public final class FakeRuns implements Runs {
     }
 
     @Override
-    public RehearsalResult askNodes(Connection on, ReloadPlan plan, List<PluginChange> builds) {
+    public RehearsalResult askNodes(
+            Connection on, List<PlannedNode> nodes, List<PluginChange> builds) {
         nodesAsked++;
         return living.isPresent()
-                ? ProgramRow.ofAll(on.cluster(), plan, builds, Runnable::run)
+                ? ProgramRow.ofAll(on.cluster(), nodes, builds, Runnable::run)
                 : rows;
     }
 

@@ -153,10 +153,9 @@ class AdviceLawsTest {
                             .filter(Mount::external)
                             .map(Mount::path)
                             .toList();
+            session.read();
             checkDefault(
-                    session,
-                    session.draft(session.read(), ChoiceBuilder.of(new ReloadTarget.ActiveNode())),
-                    false);
+                    session, session.plan(ChoiceBuilder.of(new ReloadTarget.ActiveNode())), false);
             checkDefault(session, day.plan(mounts, null), false);
             checkDefault(session, day.plan(mounts, Plans.NEW.version()), false);
         }

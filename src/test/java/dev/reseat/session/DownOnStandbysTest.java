@@ -149,12 +149,11 @@ class DownOnStandbysTest {
     }
 
     @Test
-    void olderServersGetAWarningAndARestartOfTheStandbys() {
+    void olderServersNeedTheOverrideOrARestartOfTheStandbys() {
         for (ServerTraits traits : List.of(Example.BAO_2_6, Example.BAO_2_7_1)) {
             AdvisedCluster site = downOn(traits, ALL);
             ReloadPlan plan = site.plan(ReloadScope.LOCAL, null);
-            assertTrue(plan.says(Check.Code.WRITES_MAY_CRASH));
-            assertEquals(List.of(), overrides(plan));
+            assertEquals(List.of(Check.Code.DOWN_ON_STANDBYS), overrides(plan));
             assertEquals(Optional.empty(), site.advice().recommended());
             assertEquals(
                     List.of(Kind.PAUSE_WRITES, Kind.RESTART_SERVER), kinds(site.advice().first()));
@@ -167,6 +166,7 @@ class DownOnStandbysTest {
             site.cluster.bringBack("bao-1");
             site.cluster.bringBack("bao-2");
             assertEquals(NextStep.Kind.HEAL, site.recommended().kind());
+            assertEquals(List.of(), overrides(site.plan(site.recommended())));
         }
     }
 

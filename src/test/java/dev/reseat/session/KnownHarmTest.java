@@ -1,5 +1,7 @@
 package dev.reseat.session;
 
+import static dev.reseat.reload.Check.Level.WARNING;
+import static dev.reseat.reload.plan.CheckedPlans.assertSays;
 import static dev.reseat.session.AdvisedCluster.kinds;
 import static dev.reseat.session.AdvisedCluster.overrides;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -21,8 +23,16 @@ import dev.reseat.reload.adviser.NeededOverride;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.memory.NextStep;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts;
+import dev.reseat.vault.snapshot.ExternalMounts.Row;
+import dev.reseat.vault.traits.ServerTraits;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -159,6 +169,96 @@ class KnownHarmTest {
         site.cluster.unregister(Plans.NEW);
 
         assertEquals(List.of(Code.SUCCESSOR_CANNOT_START), overrides(stepDown(site)));
+    }
+
+    @Test
+    void aStepDownNeedsAnOverrideWhileAMountThatWorksIsDownOnAStandby() {
+        for (ServerTraits traits : List.of(Example.BAO_2_7, Example.BAO_2_6)) {
+            AdvisedCluster site = new AdvisedCluster(traits, 1);
+            assertEquals(List.of(), overrides(stepDown(site)));
+
+            site.cluster.loseOldProgram("bao-2");
+            ReloadPlan plan = stepDown(site);
+            assertEquals(List.of(Code.SUCCESSOR_CANNOT_START), overrides(plan));
+            assertSays(plan, WARNING, Code.SUCCESSOR_CANNOT_START, "docs-0/ is down on bao-2");
+
+            site.cluster.seal("bao-2");
+            assertEquals(List.of(), overrides(stepDown(site)), "it can't take over");
+        }
+    }
+
+    @Test
+    void aStepDownNeedsAnOverrideWhileAStandbyLacksTheFileOfAMountThatWorks() {
+        AdvisedCluster site = new AdvisedCluster(Example.BAO_2_7, 1);
+        site.cluster.showPrograms();
+        site.cluster.tune(MOUNT, Plans.NEW.version());
+        List.of("bao-0", "bao-1", "bao-2").forEach(site.cluster::bringBack);
+        site.cluster.with(Program.MISSING, "bao-0");
+        assertEquals(List.of(), overrides(stepDown(site)), "only the node that leaves lacks it");
+
+        site.cluster.with(Program.MISSING, "bao-1");
+        ReloadPlan plan = stepDown(site);
+        assertEquals(List.of(Code.SUCCESSOR_CANNOT_START), overrides(plan));
+        assertSays(plan, WARNING, Code.SUCCESSOR_CANNOT_START, "missing or unreadable on bao-1");
+
+        site.cluster.with(Program.WORKS, "bao-1");
+        assertEquals(List.of(), overrides(stepDown(site)));
+    }
+
+    @Test
+    void aStepDownNeedsAnOverrideOnceAMountOfAChildNamespaceHasLeftTheCatalog() {
+        AdvisedCluster site = new AdvisedCluster(Example.BAO_2_7, 1);
+        Row child =
+                new Row(
+                        Example.address("bao-0"),
+                        new MountLocation(new Namespace("team"), new MountPath("billing/")),
+                        "docs",
+                        Plans.NEW);
+        assertEquals(List.of(), overrides(stepDown(site, child)));
+
+        site.cluster.unregister(Plans.NEW);
+        ReloadPlan plan = stepDown(site, child);
+        assertEquals(List.of(Code.SUCCESSOR_CANNOT_START), overrides(plan));
+        assertSays(plan, WARNING, Code.SUCCESSOR_CANNOT_START, "team/billing/");
+
+        assertEquals(
+                List.of(),
+                overrides(stepDown(site, child.withDown("backend is nil"))),
+                "it is down already");
+    }
+
+    @Test
+    void aStepDownWaitsForTheRestartOfAStandbyOnWhichAnotherMountIsDown() throws Exception {
+        AdvisedCluster site = new AdvisedCluster(Example.BAO_2_6, 2);
+        site.cluster.handOver();
+        site.cluster.fail(Plans.OLD, MOUNT, "bao-0");
+        site.cluster.fail(Plans.OLD, "docs-1/", "bao-1");
+        List.of("bao-0", "bao-1").forEach(site.cluster::bringBack);
+        site.cluster.failNoMore();
+        site.send(site.planFor(MOUNT, null));
+
+        NextSteps held = adviceForMount(site);
+        assertEquals(Optional.empty(), held.recommended());
+        assertEquals(
+                List.of(ManualStep.Kind.REMOVE_OBSTACLE, ManualStep.Kind.RESTART_SERVER),
+                kinds(held.first()).subList(0, 2));
+        assertEquals(List.of("bao-1"), held.first().get(1).nodes());
+
+        site.cluster.bringBack("bao-1");
+        assertEquals(NextStep.Kind.STEP_DOWN, site.recommended().kind());
+        assertEquals(List.of(), overrides(site.plan(site.recommended())));
+    }
+
+    private static ReloadPlan stepDown(AdvisedCluster site, Row further) {
+        ClusterSnapshot now = site.cluster.snapshot();
+        List<Row> rows = new ArrayList<>(now.external().rows());
+        rows.add(further);
+        return site.session()
+                .draft(
+                        Assessment.of(
+                                now.withExternal(
+                                        Example.known(new ExternalMounts(rows, List.of())))),
+                        ChoiceBuilder.of(new ReloadTarget.ActiveNode()));
     }
 
     private static ReloadPlan stepDown(AdvisedCluster site) {

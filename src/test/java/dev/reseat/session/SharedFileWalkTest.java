@@ -13,6 +13,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.reload.adviser.MountAdvice;
+import dev.reseat.reload.adviser.NeededOverride;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.adviser.NextSteps.Offer;
 import dev.reseat.reload.memory.NextConnectionMove;
@@ -437,8 +438,16 @@ class SharedFileWalkTest {
                     story.add("refused, because a mount works again");
                     return true;
                 }
+                boolean paused =
+                        offer.overrides().contains(NeededOverride.DOWN_ON_STANDBYS)
+                                && offer.before().stream()
+                                        .anyMatch(m -> m.kind() == ManualStep.Kind.PAUSE_WRITES);
                 require(
-                        plan.sendable() && !plan.fails(),
+                        plan.sendable()
+                                && plan.checks().stream()
+                                        .filter(Check::fails)
+                                        .allMatch(c ->
+                                                paused && c.code() == Check.Code.DOWN_ON_STANDBYS),
                         "its plan stops: "
                                 + plan.checks().stream()
                                         .filter(c -> c.fails() || c.level() == Check.Level.STOP)

@@ -14,6 +14,7 @@ import dev.reseat.reload.memory.NextStep;
 import dev.reseat.reload.memory.NextStep.Kind;
 import dev.reseat.reload.memory.Repair;
 import dev.reseat.reload.plan.DownOnStandbys;
+import dev.reseat.reload.plan.SuccessorChecks;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.RefusedScope;
@@ -256,6 +257,11 @@ final class Objections {
         if (plan.says(Check.Code.SUCCESSOR_CANNOT_START)) {
             cure.addAll(manualSteps.allUnregisteredConnections());
             cure.addAll(manualSteps.settleFiles(s.now().mounts().stream()));
+            // Other steps wait for the step-down, so no reload repairs these standbys.
+            List<String> down = new SuccessorChecks(s.now()).withDownMounts();
+            if (!down.isEmpty()) {
+                cure.addAll(manualSteps.restartDownStandbys(down));
+            }
         }
         return cure;
     }
@@ -371,8 +377,12 @@ final class Objections {
                 : Optional.of(new Objection.NoLastResort(working));
     }
 
-    /// A plan that reaches these standbys later is the only way, and gets a manual step instead.
+    /// A plan that reaches these standbys later is the only way, and gets a manual step instead. So does any plan where only a
+    /// restart repairs a standby.
     private static Optional<Objection> leavesStandbysDown(ReloadPlan plan) {
+        if (!plan.traits().standbysCanCrash()) {
+            return Optional.empty();
+        }
         Set<String> reached =
                 plan.nodes().stream().map(PlannedNode::name).collect(Collectors.toSet());
         List<String> left =

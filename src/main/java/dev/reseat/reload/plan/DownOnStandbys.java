@@ -71,6 +71,11 @@ public final class DownOnStandbys {
         }
     }
 
+    /// Returns true if this check speaks for a mount that is down on a standby, so that no second override is needed.
+    boolean covers(Row row) {
+        return down.containsKey(row.mount()) && isDown(row);
+    }
+
     private boolean isDown(Row row) {
         return !row.down().isEmpty()
                 && !Probe.Down.tainted(row.down())
@@ -211,11 +216,7 @@ public final class DownOnStandbys {
                 text +=
                         " The plugin writes as it starts, so that alone isn’t enough: restart the standbys first.";
             }
-            found.warn(
-                    RiskKind.CLUSTER_STOPS,
-                    traits.standbysCanCrash() ? Code.DOWN_ON_STANDBYS : Code.WRITES_MAY_CRASH,
-                    standbys,
-                    text);
+            found.warn(RiskKind.CLUSTER_STOPS, Code.DOWN_ON_STANDBYS, standbys, text);
         } else if (!unseen.isEmpty()) {
             found.warn(
                     RiskKind.CLUSTER_STOPS,

@@ -62,7 +62,7 @@ final class PlanChecks {
             case ReloadTarget.ActiveNode _ -> {
                 token();
                 new NodeChecks(snapshot, plan, found).stepDown();
-                new SuccessorChecks(assessment, plan, found).add();
+                new SuccessorChecks(assessment).addTo(found, plan, evidence);
                 new DownOnStandbys(assessment).addTo(found, plan);
                 StandbyFiles.ofPlainStandbys(snapshot, found)
                         .ifPresent(files -> files.forStepDown(plan));

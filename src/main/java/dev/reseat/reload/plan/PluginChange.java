@@ -57,7 +57,7 @@ public record PluginChange(PluginType type, String plugin, PluginBuild from, Plu
         return all;
     }
 
-    /// Lists the builds that the plan starts, and up to 20 of other mounts if a standby may restart them too.
+    /// Lists the builds that the plan starts, and up to 20 of other mounts if a standby may restart them too, or take over.
     /// Where a node tells of a missing file, adds those with which the neighbors of a shared process start again.
     public static List<PluginChange> neededFor(ReloadPlan plan, ClusterSnapshot now) {
         List<PluginChange> needed = startedBy(plan);
@@ -74,7 +74,8 @@ public record PluginChange(PluginType type, String plugin, PluginBuild from, Plu
                                                 row.type(), row.name(), row.build(), row.build())));
             }
         }
-        if (plan.mayRestartStandbys()) {
+        if (plan.mayRestartStandbys()
+                || (plan.stepsDown() && plan.traits().hazards().failureRestartsNode())) {
             now.programs().stream()
                     .map(p -> new PluginChange(p.type(), p.name(), p.build(), p.build()))
                     .filter(other -> !other.isIn(needed))

@@ -1,7 +1,6 @@
 package dev.reseat.reload.rehearsal;
 
 import dev.reseat.reload.PlannedNode;
-import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.plan.RehearsalLimits;
 import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
@@ -25,15 +24,15 @@ public final class ProgramRow {
 
     private ProgramRow() {}
 
-    /// Asks each node of a plan for these builds, all at once. Blocks.
+    /// Asks each node for these builds, all at once. Blocks.
     ///
     /// @return a trial for each answer; nothing for a build whose row the token may not read
     public static RehearsalResult ofAll(
-            Cluster cluster, ReloadPlan plan, List<PluginChange> builds, Executor threads) {
+            Cluster cluster, List<PlannedNode> nodes, List<PluginChange> builds, Executor threads) {
         record Asked(PluginChange change, PlannedNode node) {}
         List<Asked> asked =
                 builds.stream()
-                        .flatMap(change -> plan.nodes().stream().map(n -> new Asked(change, n)))
+                        .flatMap(change -> nodes.stream().map(n -> new Asked(change, n)))
                         .filter(a -> a.node().unseen() == null)
                         .toList();
         List<List<Trial>> trials =

@@ -732,7 +732,7 @@ class RehearsalTest {
 
         assertEquals(List.of(new WouldFail(words)), outcomes(result));
         RehearsalResult rows =
-                ProgramRow.ofAll(vault, older, PluginChange.of(older), Runnable::run);
+                ProgramRow.ofAll(vault, older.nodes(), PluginChange.of(older), Runnable::run);
         assertEquals(result.trials(), TrialText.known(older, result, rows));
     }
 
@@ -855,7 +855,7 @@ class RehearsalTest {
                 .forEach(o ->
                         assertTrue(o.toString().contains("downloaded from an image"), o::toString));
         assertEquals(List.of(), cluster.sends());
-        outcomes(ProgramRow.ofAll(cluster, plan, PluginChange.of(plan), Runnable::run))
+        outcomes(ProgramRow.ofAll(cluster, plan.nodes(), PluginChange.of(plan), Runnable::run))
                 .forEach(o -> assertEquals(new RehearsalResult.Awaited(), o));
     }
 
