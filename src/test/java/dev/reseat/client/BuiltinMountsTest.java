@@ -32,12 +32,15 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import mockwebserver3.MockResponse;
+import mockwebserver3.SocketEffect;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A builtin mount that failed to start still lists its version, so one mount of each builtin is probed.
@@ -120,13 +123,57 @@ class BuiltinMountsTest {
         assertTrue(now.snapshot().external().rows().stream().noneMatch(r -> r.running().builtin()));
     }
 
-    @ParameterizedTest
-    @CsvSource({"403, false", "404, false", "502, true"})
-    void aGatewayThatBlocksThePathRaisesNoAlarmButOneThatFailsDoes(int status, boolean alarm) {
-        mountPki(1);
-        cluster.nodes.forEach(node -> answers(node, "pki0/", answer(status, "<html>nginx</html>")));
+    static Stream<MockResponse> otherAnswers() {
+        return Stream.of(
+                answer(200, "<html>Sign in</html>"),
+                answer(302, ""),
+                answer(403, "<html>nginx</html>"),
+                answer(502, "<html>nginx</html>"),
+                answer(503, "<html>nginx</html>"),
+                error(403, "permission denied"),
+                error(403, "1 error occurred:\\n\\t* permission denied\\n\\n"),
+                error(429, "request path \\\"pki1/\\\": rate limit quota exceeded"),
+                error(500, "internal error"),
+                new MockResponse.Builder()
+                        .onResponseStart(SocketEffect.ShutdownConnection.INSTANCE)
+                        .build());
+    }
 
-        assertEquals(alarm ? List.of(Concern.UNREAD) : List.of(), concerns(cluster.read()));
+    @ParameterizedTest
+    @MethodSource("otherAnswers")
+    void afterAnyOtherAnswerThanDownTheListDecides(MockResponse answer) {
+        mountPki(2);
+        cluster.nodes.forEach(node -> answers(node, "pki1/", answer));
+
+        Assessment now = cluster.read();
+
+        assertEquals(List.of(), concerns(now));
+        assertEquals(new MountState.InOrder(), at(now, "pki1/").state());
+        assertEquals(Set.of(" pki1/reseat-probe"), Set.copyOf(probes(cluster.one)));
+    }
+
+    @Test
+    void theServersWordNeedsNoSecondRequestThatAQuotaCouldRefuse() {
+        mountPki(1);
+        cluster.one.put(" pki0/", error(429, "rate limit quota exceeded"));
+        cluster.one.put(" pki0/reseat-probe", DEAD);
+
+        assertEquals(List.of(Concern.DOWN), concerns(cluster.read()));
+    }
+
+    @Test
+    void oneThatWasDownStaysSoUntilItResponds() {
+        mountPki(1);
+        answers(cluster.one, "pki0/", DEAD);
+        try (HttpCluster connected = cluster.one.cluster()) {
+            PlayedCluster.last(connected);
+
+            answers(cluster.one, "pki0/", answer(502, ""));
+            assertTrue(at(Assessment.of(PlayedCluster.last(connected)), "pki0/").down());
+
+            answers(cluster.one, "pki0/", NO_SUCH_PATH);
+            assertFalse(at(Assessment.of(PlayedCluster.last(connected)), "pki0/").down());
+        }
     }
 
     @Test
@@ -217,7 +264,7 @@ class BuiltinMountsTest {
     void aPluginThatOnlyAnotherNamespaceUsesCounts() {
         for (NamespaceServer node : cluster.nodes) {
             node.put("team1 sys/mounts", data(entry("ssh/", "ssh", VERSION)));
-            node.put("team1 ssh/", DEAD);
+            node.put("team1 ssh/reseat-probe", DEAD);
         }
 
         assertEquals(1, cluster.read().downEverywhere());
@@ -237,18 +284,6 @@ class BuiltinMountsTest {
     }
 
     @Test
-    void aProbeWithoutAClearAnswerIsUnknownAndAddsNoOthers() {
-        mountPki(2);
-        answers(cluster.two, "pki1/", answer(502, "<html>Bad Gateway</html>"));
-
-        Assessment now = cluster.read();
-
-        assertEquals(List.of(Concern.UNREAD), concerns(now));
-        assertInstanceOf(MountState.Unanswered.class, at(now, "pki1/").state());
-        assertEquals(List.of(" pki1/reseat-probe"), probes(cluster.one));
-    }
-
-    @Test
     void nodesWithOtherVersionsOfABuiltinNeedNoReload() {
         mountPki(1);
         cluster.two.put(" sys/mounts", data(entry("pki0/", "pki", "v2.6.1+builtin.bao")));
@@ -256,7 +291,7 @@ class BuiltinMountsTest {
 
         answers(cluster.three, "pki0/", answer(502, ""));
         Assessment now = cluster.read(Product.OPENBAO, "2.6.2");
-        assertEquals(List.of(Concern.UNREAD), concerns(now));
+        assertEquals(List.of(), concerns(now));
         assertEquals(List.of(), at(now, "pki0/").missedBy());
     }
 

@@ -198,6 +198,11 @@ final class NodePace {
         next = Collections.max(List.of(next, turn.plus(gap())));
     }
 
+    /// Leaves a refused reading out of the rate that has passed, without lowering the pace.
+    synchronized void forget(Reading reading) {
+        recent.remove(reading);
+    }
+
     synchronized void pass(Reading reading) {
         lastPass = time.elapsed();
         givenUp.remove(reading.question);

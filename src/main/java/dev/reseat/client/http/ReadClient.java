@@ -415,6 +415,14 @@ public final class ReadClient {
         return other;
     }
 
+    /// Returns a client whose probes wait for no limit, and don't lower the pace of other requests.
+    public ReadClient optionalProbes(Duration limit) {
+        ReadClient other = probingWithin(limit);
+        other.held = held;
+        other.probes = RequestPace.Kind.OPTIONAL;
+        return other;
+    }
+
     public ReadClient probingWithin(Duration limit) {
         return new ReadClient(clients.probingWithin(limit), addresses, token, redactor);
     }

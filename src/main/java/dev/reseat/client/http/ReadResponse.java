@@ -29,6 +29,11 @@ public record ReadResponse(
         return status >= 200 && status < 300;
     }
 
+    /// Returns true for a refusal by a rate limit, and for a gateway's 503, which may be one.
+    public boolean mayBeLimit() {
+        return FailureParser.isRateLimit(this) || (status() == 503 && form() == AnswerForm.OTHER);
+    }
+
     /// The body as JSON, fit to be shown; a missing node if it isn't JSON.
     public JsonNode json() {
         return parse(body, new ServerJson(redactor)::read);

@@ -69,7 +69,9 @@ public final class RequestPace implements Pacing {
         HEALTH,
         READING,
         /// A probe or test read that isn't repeated after a gateway's 503, which may have replaced an error that shows only once.
-        EVIDENCE
+        EVIDENCE,
+        /// A probe whose mount may have a limit of its own. A refusal is its result, and slows no other request.
+        OPTIONAL
     }
 
     public RequestPace(Time time) {
@@ -114,6 +116,10 @@ public final class RequestPace implements Pacing {
                     throw limited(question, BLOCKED, "");
                 }
                 reply = noted(attempt);
+                if (kind == Kind.OPTIONAL && reply.mayBeLimit()) {
+                    node.forget(reading);
+                    return reply;
+                }
                 if (!isRefusal(reply, node, reading)) {
                     return reply.status() == 429 ? stand(question, kind, () -> reply) : reply;
                 }

@@ -13,14 +13,9 @@ public record BalancedProbe(HttpConnection connection, NodesReader nodes, Revive
     private static final int FOR_EACH_NODE = 3;
 
     /// Probes for a snapshot. After a gateway's limit it asks again, unless another node could answer then and hide a failure.
-    /// A builtin behind a gateway that blocks its path is judged by the list of mounts alone, because no probe will ever reach it.
     Probe probeForSnapshot(NodeAddress at, MountLocation mount, boolean builtin) {
-        if (builtin
-                && !revived.remembers(at, mount)
-                && new NodeMountReader(revived.client(), mount.namespace())
-                                .askBriefly(at, mount.path())
-                        != NodeMountReader.Brief.UNCLEAR) {
-            return new Probe.Serves();
+        if (builtin) {
+            return revived.probeBuiltin(at, mount, nodes.hasOwnAddress(at));
         }
         return nodes.takingTurnsAt(at) == 1
                 ? revived.repeating().probe(at, mount, nodes.hasOwnAddress(at))

@@ -21,6 +21,7 @@ import dev.reseat.vault.plugins.MountPath;
 import java.io.InputStream;
 import java.util.concurrent.atomic.AtomicInteger;
 import mockwebserver3.MockResponse;
+import mockwebserver3.SocketEffect;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -256,6 +257,56 @@ class RequestPaceTest {
 
         assertTrue(client.ask(get("sys/auth")).ok());
         assertEquals(new Probe.Serves(), probe(client.repeatingProbes()));
+    }
+
+    private Probe probeBuiltin() {
+        return new NodeMountReader(client, Namespace.ROOT).probeBuiltin(at, new MountPath("docs/"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLimitOfOneBuiltinIsNotWaitedForAndSlowsNothing(boolean quota) throws Exception {
+        succeed();
+        if (quota) {
+            refuse("GET", "docs/reseat-probe", ALWAYS, LIMIT, "30");
+        } else {
+            unavailable("docs/reseat-probe", ALWAYS);
+        }
+
+        assertInstanceOf(Probe.CannotTell.class, probeBuiltin());
+        for (int i = 0; i < 20; i++) {
+            succeed();
+        }
+        pace.beforeChange(at);
+
+        assertTrue(time.elapsed().isZero(), time.elapsed()::toString);
+    }
+
+    @Test
+    void aLimitOfTheWholeNodeHidesNoDeadBuiltin() {
+        MockResponse refusal = new MockResponse.Builder().code(429).body(LIMIT).build();
+        MockResponse dead =
+                new MockResponse.Builder()
+                        .code(404)
+                        .body("{\"errors\":[\"docs/reseat-probe: backend is nil\"]}")
+                        .build();
+        server.play("GET", "/v1/docs/reseat-probe", () -> seconds() < 2 ? refusal : dead);
+        refuse("GET", "sys/mounts/docs", 1, LIMIT, "2");
+
+        assertEquals(new Probe.Down(404, "docs/: backend is nil"), probeBuiltin());
+    }
+
+    @Test
+    void aBuiltinsProbeThatGetsNoAnswerDoesNotCallItDown() {
+        server.play(
+                "GET",
+                "/v1/docs/reseat-probe",
+                () ->
+                        new MockResponse.Builder()
+                                .onResponseStart(SocketEffect.Stall.INSTANCE)
+                                .build());
+
+        assertInstanceOf(Probe.CannotTell.class, probeBuiltin());
     }
 
     @Test
