@@ -48,9 +48,14 @@ public final class SecretPatterns {
 
     /// @param sign a text in lower case that each match contains; spares most texts the search
     /// @param pattern each of its groups is a secret
-    private record Form(String sign, Pattern pattern) {
+    /// @param from the search begins at its first match
+    private record Form(String sign, Pattern pattern, Pattern from) {
         Form(String sign, String pattern) {
-            this(sign, Pattern.compile(pattern, Pattern.CASE_INSENSITIVE));
+            this(sign, pattern, "");
+        }
+
+        Form(String sign, String pattern, String from) {
+            this(sign, Pattern.compile(pattern, Pattern.CASE_INSENSITIVE), Pattern.compile(from));
         }
     }
 
@@ -104,8 +109,16 @@ public final class SecretPatterns {
                             "=",
                             "%s(?:=| = )(%s|%s%s)"
                                     .formatted(SECRET_NAME, QUOTED, BARE, MORE_WORDS)),
+                    // A key in a URL's query.
+                    new Form("key=", "[?&]key=((?:[.,;:')\\]}]*+[^\\s\"`”&\\\\.,;:')\\]}])++)"),
                     // A map or struct as Go prints it.
                     new Form(":", PASSWORD + ":(?![\\\\/])(" + BARE + ")"),
+                    // Sentences have the other names too, so they count only in or after a map.
+                    new Form(
+                            ":",
+                            "(?<![:/])%s:(?!<nil>|map\\[]|(?:true|false)[\\]}])\\[?+(%s)"
+                                    .formatted(SECRET_NAME, BARE),
+                            "map\\[|\\{\\w++:"),
                     new Form(":", SECRET_NAME + ":(?=\\\\?\"\\S)(" + QUOTED + ")"),
                     // A dictionary as Python prints it.
                     new Form("'", SECRET_NAME + "' ?: ?'((?:[^'\\\\\\n]|\\\\.)++)"),
@@ -143,10 +156,11 @@ public final class SecretPatterns {
         BitSet secret = new BitSet();
         String small = text.toLowerCase(Locale.ROOT);
         for (Form form : FORMS) {
-            if (!small.contains(form.sign())) {
+            Matcher from = form.from().matcher(text);
+            if (!small.contains(form.sign()) || !from.find()) {
                 continue;
             }
-            Matcher match = form.pattern().matcher(text);
+            Matcher match = form.pattern().matcher(text).region(from.start(), text.length());
             while (match.find()) {
                 for (int group = 1; group <= match.groupCount(); group++) {
                     if (match.start(group) >= 0) {

@@ -37,6 +37,11 @@ class SecretPatternsTest {
         {"user":"app","password":"«one \\" two»","client_secret": "«three»","pwd":«1234»}
         body "{\\"password\\":\\"«one two»\\",\\"user\\":\\"app\\"}" is invalid
         bad config map[password:«one» user:app] {User:app Password:«two»}
+        cannot use map[api_key:«one» client_secret:«two» region:eu] {User:app Token:«three»} &{AccessKey:«four» Port:1}
+        bad map[auth:map[token:«hvs.one»] client.secret:«two» scopes:[a b] tls:{On:true} x_secret_id:«three»]
+        a text that was cut: map[region:eu secret_key:«one»
+        bad map[token:«one:two» url:https://example.com] {Token:«/one+two=»} map[password:«/three»]
+        Get "https://example.com/v1?key=«one»": EOF, or https://example.com/v1?alt=json&key=«two» failed
         bad {'user': 'app', 'password': '«one two»'} and bindpass=«three»
         bad main.Config{User:"app", Password:«"one two"», ClientSecret:«"three"», Token:""}
         desc = "bad {Password:«\\"one\\"», Host:\\"db\\"}"
@@ -88,6 +93,9 @@ class SecretPatternsTest {
                 "parse \"http://vault:8200 \": invalid port \":8200 \" after host",
                 "parse \"vault:8200\": first path segment in URL cannot contain colon",
                 "the bearer token is missing. Bearer error=\"invalid_token\", bearer authentication.",
+                "bad map[token: token_ttl:60 secret_path:kv/app use_token:true] {Token:<nil> Secret:map[]}",
+                "[ERROR] {a} no secret:db in the store, and token:lookup is denied [403]",
+                "Get \"https://example.com/v1?keys=all&sort_key=name\": EOF",
                 "unknown prefix \"token:\" in \"a\"",
                 "plugin \"lab-secret\": 2 errors occurred, type=secret key=core/mounts",
                 "{\"token\":null,\"secret\":{},\"password\":\"\"} at keyJenkinsProductionEast/"
@@ -103,7 +111,7 @@ class SecretPatternsTest {
                 """
                 a|a:|'a:|a=|a/|a@|a:@|://|://a:|://a:b |parse "a://b:|parse \\"a://b:c |invalid port ":|\
                 password=|password='|password={|password="|password=\\"|password=a b |password:]|.|]|\
-                password":"\\|password\\":\\"|-eyJ|bearer |addr for network 'a:|"a/"|user:a@\
+                password":"\\|password\\":\\"|-eyJ|bearer |addr for network 'a:|"a/"|user:a@|map[|{token:a |?key=\
                 """;
         assertTimeoutPreemptively(
                 Duration.ofMinutes(2),
