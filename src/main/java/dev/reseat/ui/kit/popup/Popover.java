@@ -85,6 +85,10 @@ public class Popover extends StackPane {
             getChildren().add(content);
         }
         Visibility.show(this, true);
+        if (first.getScene() == null) {
+            // The content of a scroll pane enters the scene only with its skin.
+            applyCss();
+        }
         first.requestFocus();
         if (scene != null) {
             scene.focusOwnerProperty().removeListener(moved);
