@@ -12,6 +12,8 @@ import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.plugins.Versions;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Capabilities;
+import dev.reseat.vault.snapshot.PluginUsers;
+import dev.reseat.vault.snapshot.SharedFiles;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,14 +50,18 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
                                 c.row(entry.type(), entry.name(), entry.build().version())
                                         .flatMap(c::launch))
                         .isPresent();
+        Optional<String> lacking =
+                read ? Optional.empty() : SameEntry.lackingToRead(entry, assessment.snapshot());
         found.note(
                 Code.ALREADY_REGISTERED,
                 "%s is already registered %s. Nothing is sent, so it keeps any environment variables."
-                        .formatted(
-                                entry.label(),
-                                read
-                                        ? "like this"
-                                        : "with this sha256, but Reseat couldn’t read its file name and arguments"));
+                        .formatted(entry.label(), read ? "like this" : "with this sha256"));
+        lacking.ifPresent(right ->
+                found.warn(
+                        RiskKind.NO_EFFECT,
+                        Code.LAUNCH_UNREAD,
+                        "Its entry may have another file name or other arguments. Reseat can’t compare them, because your token lacks %s."
+                                .formatted(right)));
     }
 
     private ServerTraits traits() {
@@ -205,10 +211,40 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
         }
     }
 
+    /// Describes the versions in use whose file may hold the build of a removed entry. Only that entry tells Reseat of the doubt.
+    private List<String> replacedFiles(ReloadTarget.CatalogEntry entry) {
+        SharedFiles files = assessment.files();
+        PluginUsers users = new PluginUsers(assessment);
+        List<String> texts = new ArrayList<>();
+        for (Plugin other :
+                catalog()
+                        .flatMap(c -> c.row(entry.type(), entry.name(), entry.build().version()))
+                        .map(files::rivals)
+                        .orElse(List.of())) {
+            List<String> needing = users.of(other).needing();
+            if (!needing.isEmpty()
+                    && files.doubt(other)
+                            .filter(d -> d.other().build().sha256().equals(entry.build().sha256()))
+                            .isPresent()) {
+                texts.add(
+                        "%s may not start again, because the file of %s may hold the build of %s. Restore that file on every node first. After this removal, Reseat can’t warn of it."
+                                .formatted(
+                                        Plurals.some(needing),
+                                        other.fullName(),
+                                        entry.build().label()));
+            }
+        }
+        return texts;
+    }
+
     private void removal(ReloadTarget.CatalogEntry entry) {
         List<Check> checks = new RemovalChecks(assessment, entry).all();
         if (checks.stream().noneMatch(c -> c.level() == Check.Level.STOP)) {
-            unused(entry, checks.isEmpty());
+            List<String> replaced = replacedFiles(entry);
+            replaced.forEach(text -> found.warn(RiskKind.HITS_OTHERS, Code.SHARED_FILE, text));
+            if (replaced.isEmpty()) {
+                unused(entry, checks.isEmpty());
+            }
         }
         for (Check check : checks) {
             found.add(

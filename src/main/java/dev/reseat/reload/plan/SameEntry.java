@@ -36,7 +36,7 @@ public record SameEntry(CatalogEntry entry, LaunchSettings launch) {
                     && catalog.file(row.get()).orElse("").equals(entry.command());
         }
         // An entry is also unreadable while its file is missing. Then another file name is a cure.
-        return entry.arguments() == 0 && mayNotRead(snapshot);
+        return entry.arguments() == 0 && lackingToRead(entry, snapshot).isPresent();
     }
 
     /// Returns true if a new reading shows this entry.
@@ -46,8 +46,9 @@ public record SameEntry(CatalogEntry entry, LaunchSettings launch) {
                 && read.launch().equals(launch);
     }
 
-    private boolean mayNotRead(ClusterSnapshot snapshot) {
+    /// Names the right that the token lacks to read an entry. Empty if it has that right, or its rights are unknown.
+    static Optional<String> lackingToRead(CatalogEntry entry, ClusterSnapshot snapshot) {
         String path = Capabilities.entry(entry.type(), entry.name());
-        return snapshot.rights().known().flatMap(r -> r.lackingWithSudo("read", path)).isPresent();
+        return snapshot.rights().known().flatMap(r -> r.lackingWithSudo("read", path));
     }
 }

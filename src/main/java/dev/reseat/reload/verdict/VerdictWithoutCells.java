@@ -56,12 +56,7 @@ final class VerdictWithoutCells {
         return switch (plan.choice().target()) {
             case ReloadTarget.Rehearsal r -> Optional.of(interrupted(r));
             case ReloadTarget.CatalogEntry entry when entry.unchanged() ->
-                    Optional.of(
-                            new Verdict(
-                                    VERIFIED,
-                                    entry.label()
-                                            + " is in the catalog already, so nothing was sent.",
-                                    ""));
+                    Optional.of(unchanged(entry));
             case ReloadTarget.ActiveNode _, ReloadTarget.CatalogEntry _, ReloadTarget.Connections _
                     when sent().isEmpty() ->
                     Optional.empty();
@@ -77,6 +72,15 @@ final class VerdictWithoutCells {
                         : notReloaded().map(this::withDamage);
             }
         };
+    }
+
+    private Verdict unchanged(ReloadTarget.CatalogEntry entry) {
+        String sentence = entry.label() + " is in the catalog already, so nothing was sent.";
+        return plan.checks().stream()
+                .filter(check -> check.code() == Check.Code.LAUNCH_UNREAD)
+                .findFirst()
+                .map(unread -> new Verdict(ACCEPTED, Detail.UNCONFIRMED, sentence, unread.text()))
+                .orElse(new Verdict(VERIFIED, sentence, ""));
     }
 
     private static Verdict interrupted(ReloadTarget.Rehearsal rehearsal) {

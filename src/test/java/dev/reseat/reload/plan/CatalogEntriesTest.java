@@ -27,6 +27,9 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
 import dev.reseat.reload.Step;
+import dev.reseat.reload.Verdict;
+import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.Verdicts;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.EntrySource;
@@ -37,6 +40,7 @@ import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.MissedMoves;
@@ -257,6 +261,51 @@ class CatalogEntriesTest {
                 Code.VERSION_UNUSED,
                 "could read");
         assertSilent(change(beside(OtherTables.NONE, fixed), removal(OLD)), Code.VERSION_UNUSED);
+    }
+
+    private static ClusterSnapshot withFiles(ClusterSnapshot snapshot, String old, String next) {
+        Map<Plugin, String> files =
+                Map.of(row("docs/", "docs", OLD), old, row("docs/", "docs", NEW), next);
+        return beside(
+                OtherTables.NONE,
+                snapshot.withCatalog(snapshot.catalog().map(c -> c.with(files, Set.of()))));
+    }
+
+    @Test
+    void aRemovalWarnsIfTheFileOfAVersionInUseMayHoldItsBuild() {
+        ReloadPlan plan = change(withFiles(bao(LATEST, OLD, NEW), "docs", "docs"), removal(NEW));
+
+        assertSays(plan, WARNING, Code.SHARED_FILE, "lt/", "docs v1.0.0", "v2.0.0");
+        assertSilent(plan, Code.VERSION_UNUSED);
+        assertTrue(plan.sendable());
+    }
+
+    @Test
+    void aRemovalIsQuietWithAFileOfItsOwnOrAfterAnUpgrade() {
+        ClusterSnapshot upgraded = bao(mount("docs/", "docs", "v2.0.0", NEW), OLD, NEW);
+
+        assertSilent(
+                change(withFiles(bao(LATEST, OLD, NEW), "docs", "docs2"), removal(NEW)),
+                Code.SHARED_FILE);
+        assertSilent(change(withFiles(upgraded, "docs", "docs"), removal(OLD)), Code.SHARED_FILE);
+    }
+
+    @Test
+    void anEntryThatTheTokenMayNotReadIsUnconfirmedIfNothingIsSent() {
+        ClusterSnapshot all = bao(LATEST, OLD, NEW);
+        CatalogEntry same = registration("docs", NEW).asUnchanged();
+        Map<String, Set<String>> rights =
+                Map.of(Capabilities.entry(PluginType.SECRET, "docs"), Set.of("update", "sudo"));
+
+        Verdict blind = verdict(change(all.withRights(known(new Capabilities(rights))), same));
+
+        assertEquals(Verdict.Detail.UNCONFIRMED, blind.detail());
+        assertTrue(blind.beside().contains("read on sys/plugins/catalog/"), blind::toString);
+        assertEquals(Verdict.Word.VERIFIED, verdict(change(all, same)).word());
+    }
+
+    private static Verdict verdict(ReloadPlan plan) {
+        return Verdicts.of(ReloadRun.of(plan));
     }
 
     @Test
