@@ -141,7 +141,8 @@ final class RegisterCommand extends Subcommand {
                         ? given.get()
                         : new NameLookup(change.now()).plugin(name, given).type();
         NewVersion rules = new NewVersion(kind, name, change.now());
-        VersionForm proposed = rules.form(found, version, rules.inherit(change.cluster()));
+        VersionForm proposed =
+                rules.form(found, version, rules.inherit(change.cluster(), found, version));
         VersionForm form =
                 new VersionForm(
                         kind,

@@ -42,12 +42,47 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
         return way() == EntrySource.DECLARED_IMAGE || cluster.snapshot().traits().registersImages();
     }
 
-    /// Reads the settings that the new version takes over. Empty if the plugin has no external version. Blocks.
-    public Optional<InheritedSettings> inherit(Cluster server) {
-        return InheritedSettings.read(server, cluster, type, name);
+    /// Finds the entry whose settings a form takes over. That is its own if version and sum are registered, because any
+    /// difference would send it again and erase its variables. Otherwise it is the version in use, if there is one.
+    public Optional<Plugin> model(VersionForm form) {
+        return model(form.version(), form.entry().build().sha256());
     }
 
-    /// Fills in a form for a program, with the arguments of the version in use.
+    private Optional<Plugin> model(String version, String sha256) {
+        return registered(version, sha256).or(() -> InheritedSettings.inUse(cluster, type, name));
+    }
+
+    /// Finds the entry of a build. Reseat never sends a declared one again.
+    private Optional<Plugin> registered(String version, String sha256) {
+        if (way().declared() || sha256.isEmpty()) {
+            return Optional.empty();
+        }
+        return entry(version).filter(row -> row.build().sha256().equals(sha256));
+    }
+
+    /// Returns true if the catalog has the version of a form, with any build.
+    public boolean overwrites(VersionForm form) {
+        return entry(form.version()).isPresent();
+    }
+
+    /// Reads the settings that a program takes over. Empty if the plugin has no external version. Blocks.
+    ///
+    /// @param version empty for the one that the program tells
+    public Optional<InheritedSettings> inherit(Cluster server, Program program, String version) {
+        return model(version.isBlank() ? program.version() : version, program.sha256())
+                .map(row -> inherit(server, row));
+    }
+
+    /// Reads the settings of a [#model(VersionForm)]. An entry whose file is missing can't be read, so the version in use stands in. Blocks.
+    public InheritedSettings inherit(Cluster server, Plugin model) {
+        InheritedSettings own = InheritedSettings.read(server, cluster, model);
+        Plugin used = InheritedSettings.inUse(cluster, type, name).orElse(model);
+        return own.unread().isEmpty() || used.equals(model)
+                ? own
+                : InheritedSettings.read(server, cluster, used);
+    }
+
+    /// Fills in a form for a program, with the arguments that it takes over.
     ///
     /// @param version empty for the one that the program tells
     public VersionForm form(
@@ -59,7 +94,7 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
                 name,
                 number,
                 program.sha256(),
-                fileName(program, number),
+                fileName(program, number, inherited),
                 arguments,
                 "",
                 "",
@@ -188,10 +223,19 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
                 .flatMap(c -> DeclaredVersion.of(form.block(), c));
     }
 
+    /// Proposes the file of a registered build's own entry, and otherwise [#fileName(Program, String)].
+    public String fileName(Program program, String version, Optional<InheritedSettings> inherited) {
+        Optional<Plugin> same = registered(version, program.sha256());
+        return inherited
+                .filter(old -> same.equals(Optional.of(old.from())) && !old.file().isEmpty())
+                .map(old -> FileNames.last(old.file()))
+                .orElseGet(() -> fileName(program, version));
+    }
+
     /// Proposes the name of a program's file on the servers. A file that isn't packed keeps its name, because the user may
     /// have copied it there already, unless another program of the catalog has that name. Empty for the file in an image,
     /// whose name the download doesn't tell.
-    public String fileName(Program program, String version) {
+    String fileName(Program program, String version) {
         String own = FileNames.last(program.name());
         boolean taken =
                 catalog().filter(c -> !c.rivals(own, program.sha256()).isEmpty()).isPresent();

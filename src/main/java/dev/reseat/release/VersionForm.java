@@ -62,7 +62,12 @@ public record VersionForm(
     private Optional<InheritedSettings> taken() {
         return inherited.map(old ->
                 new InheritedSettings(
-                        old.from(), old.arguments(), old.image(), entry().runtime(), old.unread()));
+                        old.from(),
+                        old.file(),
+                        old.arguments(),
+                        old.image(),
+                        entry().runtime(),
+                        old.unread()));
     }
 
     /// Returns why this can't get into the catalog in that way, as a sentence. Empty if it can.
@@ -93,13 +98,24 @@ public record VersionForm(
         wrong.put(
                 "Servers split the file’s name at blanks, and take the rest for arguments. Give the file a name without blanks.",
                 image.isBlank() && BLANK.matcher(command.strip()).find());
-        wrong.put(
-                "Write each variable as NAME=value.",
-                lines(variables).stream().anyMatch(v -> !VARIABLE.matcher(v).matches()));
         return wrong.entrySet().stream()
                 .filter(Map.Entry::getValue)
                 .map(Map.Entry::getKey)
-                .findFirst();
+                .findFirst()
+                .or(this::variablesProblem);
+    }
+
+    /// Names the first line that is no variable by its number, because its text can be a secret.
+    private Optional<String> variablesProblem() {
+        List<String> all = variables.lines().toList();
+        for (int i = 0; i < all.size(); i++) {
+            if (!all.get(i).isBlank() && !VARIABLE.matcher(all.get(i)).matches()) {
+                return Optional.of(
+                        "Line %s of the environment isn’t a variable. Write it as NAME=value."
+                                .formatted(i + 1));
+            }
+        }
+        return Optional.empty();
     }
 
     /// Returns the version with `v`. Empty if it isn't a version.
@@ -166,7 +182,9 @@ public record VersionForm(
         Map<String, String> all = new LinkedHashMap<>();
         for (String line : lines(variables)) {
             int cut = line.indexOf('=');
-            all.put(line.substring(0, cut), line.substring(cut + 1));
+            if (cut >= 0) {
+                all.put(line.substring(0, cut), line.substring(cut + 1));
+            }
         }
         return all;
     }

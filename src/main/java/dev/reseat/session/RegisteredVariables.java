@@ -15,7 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 /// The environment variables that this computer has registered for the versions of one plugin. No server reveals them.
 ///
@@ -63,36 +63,76 @@ record RegisteredVariables(List<CatalogEntry> entries) {
         return entries.stream().anyMatch(e -> e.build().equals(build) && !e.variables().isEmpty());
     }
 
-    /// Names the variables that a plan erases, because it overwrites their entry without them.
-    Optional<HistoryCheck> droppedBy(ReloadPlan plan) {
-        boolean overwrites =
-                Stream.of(
-                                Check.Code.ALREADY_REGISTERED,
-                                Check.Code.REPLACES_FILE,
-                                Check.Code.CATALOG_UNREAD)
-                        .anyMatch(plan::says);
+    /// Names the variables that a plan loses: those of the entry that it overwrites, or else those of a version that runs.
+    ///
+    /// @param running the versions of the plugin that mounts or connections run
+    Optional<HistoryCheck> droppedBy(ReloadPlan plan, Set<String> running) {
         if (!(plan.choice().target() instanceof CatalogEntry next)
                 || next.unchanged()
-                || !overwrites) {
+                || next.removes()) {
             return Optional.empty();
         }
-        List<String> lacking =
-                entries.stream()
-                        .filter(e -> e.type() == next.type() && e.label().equals(next.label()))
-                        .flatMap(e -> e.variables().stream())
-                        .distinct()
-                        .filter(variable -> !next.variables().contains(variable))
-                        .toList();
+        boolean listed =
+                plan.says(Check.Code.ALREADY_REGISTERED) || plan.says(Check.Code.REPLACES_FILE);
+        Optional<String> text = Optional.empty();
+        if (listed || plan.says(Check.Code.CATALOG_UNREAD)) {
+            text = erased(next);
+        }
+        if (!listed) {
+            text = text.or(() -> missed(next, running));
+        }
+        return text.map(words -> new HistoryCheck(HistoryCheck.Code.VARIABLES_DROPPED, words));
+    }
+
+    private Optional<String> erased(CatalogEntry next) {
+        List<String> lacking = lacking(next, withMore(next, e -> e.label().equals(next.label())));
         if (lacking.isEmpty()) {
             return Optional.empty();
         }
-        String text =
+        return Optional.of(
                 "%s was registered with %s that this would erase for good: %s. Enter %s again, or the plugin may not start at its next reload."
                         .formatted(
                                 next.label(),
                                 Plurals.of(lacking.size(), "environment variable"),
                                 String.join(", ", lacking),
-                                lacking.size() == 1 ? "it" : "them");
-        return Optional.of(new HistoryCheck(HistoryCheck.Code.VARIABLES_DROPPED, text));
+                                lacking.size() == 1 ? "it" : "them"));
+    }
+
+    private Optional<String> missed(CatalogEntry next, Set<String> running) {
+        List<CatalogEntry> old = withMore(next, e -> running.contains(e.build().version()));
+        List<String> lacking = lacking(next, old);
+        if (lacking.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "%s runs as %s with %s that %s lacks: %s. Enter %s again, or the new version may not start."
+                        .formatted(
+                                next.name(),
+                                Plurals.some(
+                                        old.stream()
+                                                .map(e -> e.build().label())
+                                                .distinct()
+                                                .toList()),
+                                Plurals.of(lacking.size(), "environment variable"),
+                                next.build().label(),
+                                String.join(", ", lacking),
+                                lacking.size() == 1 ? "it" : "them"));
+    }
+
+    /// Lists the selected entries of a registration's plugin that have a variable which it lacks.
+    private List<CatalogEntry> withMore(CatalogEntry next, Predicate<CatalogEntry> selected) {
+        return entries.stream()
+                .filter(e -> e.type() == next.type() && e.name().equals(next.name()))
+                .filter(selected)
+                .filter(e -> !next.variables().containsAll(e.variables()))
+                .toList();
+    }
+
+    private static List<String> lacking(CatalogEntry next, List<CatalogEntry> old) {
+        return old.stream()
+                .flatMap(e -> e.variables().stream())
+                .distinct()
+                .filter(variable -> !next.variables().contains(variable))
+                .toList();
     }
 }

@@ -5,19 +5,26 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget.CatalogEntry;
 import dev.reseat.reload.SecretValues;
+import dev.reseat.reload.plan.InheritedSettings;
 import dev.reseat.reload.plan.SameEntry;
+import dev.reseat.vault.address.Site;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.PluginProgram;
 import dev.reseat.vault.plugins.PluginType;
-import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Assessment;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
-/// Keeps a registration from erasing a plugin's environment variables unasked. Thread-safe.
+/// Keeps a registration from losing a plugin's environment variables unasked. Thread-safe.
 final class Registrations {
     private final Connection connection;
     private final Runs runs;
-    private volatile RegisteredVariables known = RegisteredVariables.NONE;
+    private volatile Known known = new Known(RegisteredVariables.NONE, Set.of());
+
+    /// @param running the versions of the plugin that mounts or connections run
+    private record Known(RegisteredVariables variables, Set<String> running) {}
 
     /// The result of the last look at an entry that is registered again.
     sealed interface Recheck {
@@ -35,15 +42,19 @@ final class Registrations {
     }
 
     /// Reads the history for the plugin that is registered next. Blocks.
-    void recall(ClusterSnapshot now, PluginType type, String name) {
+    void recall(Assessment now, PluginType type, String name) {
+        Site site = connection.site(now.snapshot());
         known =
-                runs.history()
-                        .map(h -> RegisteredVariables.read(h, connection.site(now), type, name))
-                        .orElse(RegisteredVariables.NONE);
+                new Known(
+                        runs.history()
+                                .map(h -> RegisteredVariables.read(h, site, type, name))
+                                .orElse(RegisteredVariables.NONE),
+                        InheritedSettings.running(now, type, name).collect(Collectors.toSet()));
     }
 
     Optional<HistoryCheck> historyCheck(ReloadPlan plan) {
-        return known.droppedBy(plan);
+        Known now = known;
+        return now.variables().droppedBy(plan, now.running());
     }
 
     /// Reads the entry again, because a snapshot's copy can be old, and is missing while the file is. Blocks.

@@ -287,7 +287,7 @@ public final class Session {
 
     /// Reads which variables a plugin was registered with, so that [#historyChecks] knows them for a draft. Blocks.
     public void recallVariables(Assessment now, PluginType type, String name) {
-        registrations.recall(now.snapshot(), type, name);
+        registrations.recall(now, type, name);
     }
 
     /// Returns the risks that a plan doesn't contain. Asks nobody.

@@ -37,7 +37,9 @@ class RegisterAgainTest {
 
     private Result register(String options) {
         return user.json(
-                "register %s --name lab --version v1.1.0 --yes %s".formatted(program, options));
+                "register %s --name lab --version v1.1.0 --yes %s"
+                        .formatted(program, options)
+                        .strip());
     }
 
     private static void assertRequests(int expected, Result result) {
@@ -80,5 +82,48 @@ class RegisterAgainTest {
 
         assertRequests(1, register("--command new --env REGION"));
         assertRequests(1, register("--command renamed --env REGION --env PROXY"));
+    }
+
+    @Test
+    void theSameBuildGetsTheArgumentsAndFileNameOfItsEntry() throws Exception {
+        Path arguments = Files.writeString(folder.resolve("arguments"), "-v");
+        register("--command new --env REGION --args-file " + arguments).ends(0);
+
+        Result again = register("");
+
+        assertRequests(0, again);
+        assertEquals("new", again.json().at("/program/command").asString());
+    }
+
+    /// Moves `billing/` to v1.1.0.
+    private void move() {
+        user.json("reload --mount billing/ --to v1.1.0 --yes").ends(0);
+    }
+
+    private Result registerNext(String options) {
+        return user.json(
+                "register %s --name lab --version v1.2.0 --command renamed --yes %s"
+                        .formatted(program, options)
+                        .strip());
+    }
+
+    @Test
+    void aNewVersionNeedsTheKnownVariablesOfTheRunningOne() {
+        register("--command new --env REGION --env PROXY").ends(0);
+        move();
+
+        Result fewer = registerNext("--env PROXY").refused(3, "RISK_NOT_ACCEPTED");
+
+        assertEquals(List.of("VARIABLES_DROPPED"), fewer.says("lacks: REGION.").texts("/accept"));
+        assertRequests(1, registerNext("--env PROXY --env REGION --dry-run"));
+        assertRequests(1, registerNext("--env PROXY" + ERASE));
+        assertRequests(1, registerNext("--env PROXY"));
+    }
+
+    @Test
+    void theVariablesOfAVersionThatNothingRunsAreNotMissed() {
+        register("--command new --env REGION").ends(0);
+
+        assertRequests(1, registerNext(""));
     }
 }

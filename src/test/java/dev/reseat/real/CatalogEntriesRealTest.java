@@ -226,8 +226,11 @@ class CatalogEntriesRealTest {
         Assessment now = Assessment.of(operator.read());
         assertEquals(
                 arguments,
-                InheritedSettings.read(operator.cluster(), now, PluginType.SECRET, old.name())
-                        .orElseThrow()
+                InheritedSettings.read(
+                                operator.cluster(),
+                                now,
+                                InheritedSettings.inUse(now, PluginType.SECRET, old.name())
+                                        .orElseThrow())
                         .arguments());
         ReloadPlan bare = operator.plan(change(registration(next)));
         assertHas(bare, Code.ARGUMENTS_DROPPED, "1 argument");

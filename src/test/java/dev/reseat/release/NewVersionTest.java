@@ -123,7 +123,7 @@ class NewVersionTest {
     private static Optional<InheritedSettings> inherited(String... arguments) {
         Plugin from = new Plugin(PluginType.AUTH, "sso", new PluginBuild("v0.9.2", ""), false, "");
         return Optional.of(
-                new InheritedSettings(from, List.of(arguments), "corp/sso", "runsc", ""));
+                new InheritedSettings(from, "", List.of(arguments), "corp/sso", "runsc", ""));
     }
 
     @Test

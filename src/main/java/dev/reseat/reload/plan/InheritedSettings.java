@@ -25,14 +25,21 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The settings that a new version takes over from the version in use. A registration starts with none of them.
+/// The settings that a new version takes over from the version in use, or a registered build from its own entry. A registration
+/// starts with none of them.
 ///
+/// @param file the name of that entry's file; empty if it has none
 /// @param arguments can be secrets, so they belong in no plan or file
 /// @param image the container image of the version in use; empty for an ordinary process
 /// @param runtime empty for the default
 /// @param unread why the entry couldn't be read, as a clause; empty if it was read
 public record InheritedSettings(
-        Plugin from, List<String> arguments, String image, String runtime, String unread) {
+        Plugin from,
+        String file,
+        List<String> arguments,
+        String image,
+        String runtime,
+        String unread) {
     public InheritedSettings {
         arguments = List.copyOf(arguments);
     }
@@ -50,7 +57,8 @@ public record InheritedSettings(
                                 .thenComparing(p -> p.build().version(), Versions.LOWEST_FIRST));
     }
 
-    private static Stream<String> running(Assessment now, PluginType type, String name) {
+    /// Lists the version that each mount or connection of a plugin runs.
+    public static Stream<String> running(Assessment now, PluginType type, String name) {
         ClusterSnapshot snapshot = now.snapshot();
         if (type == PluginType.DATABASE) {
             return snapshot.databases().known().stream()
@@ -70,25 +78,23 @@ public record InheritedSettings(
         return builds.values().stream().map(PluginBuild::version);
     }
 
-    /// Reads the entry of the version in use at the active node. Empty if the plugin has no external version. Blocks.
-    public static Optional<InheritedSettings> read(
-            Cluster cluster, Assessment now, PluginType type, String name) {
-        return inUse(now, type, name).map(row -> readAtActive(cluster, now, type, name, row));
-    }
-
-    private static InheritedSettings readAtActive(
-            Cluster cluster, Assessment now, PluginType type, String name, Plugin row) {
+    /// Reads an entry at the active node. Blocks.
+    public static InheritedSettings read(Cluster cluster, Assessment now, Plugin row) {
         Optional<Node> active = now.snapshot().active();
         if (active.isEmpty()) {
             return unread(row, "no active node is known");
         }
         return of(
-                row, cluster.readProgram(active.get().asked(), type, name, row.build().version()));
+                row,
+                cluster.readProgram(
+                        active.get().asked(), row.type(), row.name(), row.build().version()));
     }
 
     private static InheritedSettings of(Plugin row, Part<PluginProgram> read) {
         return read.known()
-                .map(p -> new InheritedSettings(row, p.args(), p.image(), p.runtime(), ""))
+                .map(p ->
+                        new InheritedSettings(
+                                row, p.command(), p.args(), p.image(), p.runtime(), ""))
                 .orElseGet(() ->
                         unread(
                                 row,
@@ -98,7 +104,7 @@ public record InheritedSettings(
     }
 
     private static InheritedSettings unread(Plugin row, String why) {
-        return new InheritedSettings(row, List.of(), "", "", why);
+        return new InheritedSettings(row, "", List.of(), "", "", why);
     }
 
     /// Returns a registration with the runtime of the version in use, if it runs in a container and names none.

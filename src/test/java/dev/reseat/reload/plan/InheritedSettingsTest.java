@@ -78,9 +78,11 @@ class InheritedSettingsTest {
         ScriptedCluster cluster =
                 new ScriptedCluster(plan(PLAIN, entry(THIRD, 0, "")), new FakeClock())
                         .programs((_, _) -> answer);
+        Assessment now = Assessment.of(snapshot(Map.of()));
         return InheritedSettings.read(
-                        cluster, Assessment.of(snapshot(Map.of())), PluginType.SECRET, "docs")
-                .orElseThrow();
+                cluster,
+                now,
+                InheritedSettings.inUse(now, PluginType.SECRET, "docs").orElseThrow());
     }
 
     @Test

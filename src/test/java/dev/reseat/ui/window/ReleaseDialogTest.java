@@ -59,9 +59,13 @@ class ReleaseDialogTest {
     }
 
     private static SampleWindow dialog() {
+        return dialog(staging());
+    }
+
+    private static SampleWindow staging() {
         SampleWindow window = SampleWindow.staging(SampleCluster.full());
         new Scene(window.parts.window(), 1280, 800);
-        return dialog(window);
+        return window;
     }
 
     /// Presses a button, and answers its question for a file.
@@ -217,6 +221,89 @@ class ReleaseDialogTest {
             Clicks.type(field, KeyCode.ENTER);
             var entry = (ReloadTarget.CatalogEntry) window.runs.run().plan().choice().target();
             assertEquals("ab".repeat(32), entry.build().sha256());
+        });
+    }
+
+    @Test
+    void theFirstOpeningTakesTheFocus() {
+        Toolkit.run(() -> {
+            Node root = dialog().laidOut();
+
+            assertEquals(root.lookup("#version-choose"), root.getScene().getFocusOwner());
+        });
+    }
+
+    @Test
+    void aVariableWithoutAnEqualsSignIsNamedByItsLineAndNotSent() {
+        Path program = file("corp-sso_v1.2.0", PROGRAM).in(folder);
+        Toolkit.run(() -> {
+            SampleWindow window = answer(inheriting(staging()), "#version-choose", program);
+            TextArea variables = (TextArea) window.laidOut().lookup("#version-variables");
+
+            variables.setText("REGION=eu\n\nhunter2");
+            String said = window.laidOut().lookup("#version-problem").getAccessibleText();
+            assertTrue(said.contains("Line 3") && !said.contains("hunter2"), said);
+            assertTrue(window.laidOut().lookup("#version-register").isDisabled());
+
+            variables.setText("REGION=eu\n\nKEY=hunter2");
+            assertEquals(1, window.press("#version-register").runs.started().size());
+        });
+    }
+
+    /// Opens the dialog while v1.2.0 is registered with the program, and v9.0.0 is the model for a new version.
+    private static SampleWindow registeredAlready() {
+        String sum = Shipped.sha256(PROGRAM);
+        List<Plugin> rows =
+                Stream.of(
+                                new PluginBuild("v1.2.0", sum),
+                                new PluginBuild("v9.0.0", "cd".repeat(32)))
+                        .map(build -> new Plugin(PluginType.AUTH, "corp-sso", build, false, ""))
+                        .toList();
+        Catalog catalog =
+                new Catalog(rows, List.of())
+                        .withSources(
+                                Map.of(
+                                        rows.getFirst(),
+                                        EntrySource.API,
+                                        rows.getLast(),
+                                        EntrySource.API));
+        SampleWindow window = staging();
+        window.cluster.program(
+                new PluginProgram("sso9", List.of("-q"), "", "", "", EntrySource.API));
+        dialog(window.show(SampleCluster.full().withCatalog(Example.known(catalog))));
+        window.cluster.program(
+                new PluginProgram("sso", List.of("-v"), sum, "", "", EntrySource.API));
+        return window;
+    }
+
+    private static TextArea arguments(SampleWindow window) {
+        return (TextArea) window.laidOut().lookup("#version-arguments");
+    }
+
+    @Test
+    void aRegisteredBuildGetsTheArgumentsAndFileNameOfItsEntry() {
+        Path program = file("corp-sso_v1.2.0", PROGRAM).in(folder);
+        Toolkit.run(() -> {
+            SampleWindow window = registeredAlready();
+            assertEquals("-q", arguments(window).getText());
+
+            answer(window, "#version-choose", program);
+
+            assertEquals("-v", arguments(window).getText());
+            assertEquals("sso", fields(window).get(1));
+            window.press("#version-register");
+            assertEquals(List.of(), window.runs.started().getFirst().steps());
+        });
+    }
+
+    @Test
+    void argumentsThatTheUserHasChangedStay() {
+        Path program = file("corp-sso_v1.2.0", PROGRAM).in(folder);
+        Toolkit.run(() -> {
+            SampleWindow window = registeredAlready();
+            arguments(window).setText("-mine");
+
+            assertEquals("-mine", arguments(answer(window, "#version-choose", program)).getText());
         });
     }
 }

@@ -20,6 +20,7 @@ import dev.reseat.ui.state.CurrentSnapshot;
 import dev.reseat.ui.state.Practice;
 import dev.reseat.ui.state.Threads;
 import dev.reseat.vault.plugins.EntrySource;
+import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.Assessment;
@@ -55,10 +56,13 @@ public final class NewVersionModel {
     private final ReadOnlyObjectWrapper<Inherited> inherited =
             new ReadOnlyObjectWrapper<>(Inherited.NONE);
 
-    /// True while the user accepts that the form erases the version's environment variables.
+    /// True while the user accepts that the form lacks environment variables of its version, or of a running one.
     private final BooleanProperty erases = new SimpleBooleanProperty();
 
     private final StringProperty ticket = new SimpleStringProperty("");
+
+    /// The entry whose settings were asked for last.
+    private Optional<Plugin> model = Optional.empty();
 
     /// Counts how often the dialog was opened or closed, so that a late answer is dropped.
     private int shown;
@@ -71,7 +75,7 @@ public final class NewVersionModel {
     /// @param registered receives the version once it is in the catalog
     public record Subject(PluginType type, String name, Consumer<String> registered) {}
 
-    /// The settings of the version in use.
+    /// The settings that the form takes over.
     ///
     /// @param awaited true while they are read; nothing is registered or copied until then
     record Inherited(boolean awaited, Optional<InheritedSettings> settings) {
@@ -129,20 +133,39 @@ public final class NewVersionModel {
         step.set(new Step.Editing(""));
         release.clear();
         shown++;
+        model = Optional.empty();
         inherited.set(Inherited.NONE);
         subject.set(next);
-        rules().ifPresent(rules -> connection.get().ifPresent(c -> inherit(rules, c)));
+        rules().ifPresent(
+                        r -> inherit(r, InheritedSettings.inUse(r.cluster(), r.type(), r.name())));
     }
 
-    private void inherit(NewVersion rules, Connection from) {
+    /// Reads other settings once a form describes a build that is registered, or no longer does.
+    void followBuild(VersionForm form) {
+        NewVersion rules = rules().orElse(null);
+        if (rules == null || model.isEmpty() || inherited.get().awaited() || registering()) {
+            return;
+        }
+        Optional<Plugin> next = rules.model(form);
+        if (next.isPresent() && !next.equals(model)) {
+            inherit(rules, next);
+        }
+    }
+
+    private void inherit(NewVersion rules, Optional<Plugin> row) {
+        Connection from = connection.get().orElse(null);
+        if (from == null) {
+            return;
+        }
         int asked = shown;
         Optional<Session> on = session.get();
+        model = row;
         inherited.set(new Inherited(true, Optional.empty()));
         threads.ask(
                 () -> {
                     on.ifPresent(
                             s -> s.recallVariables(rules.cluster(), rules.type(), rules.name()));
-                    return rules.inherit(from.cluster());
+                    return row.map(entry -> rules.inherit(from.cluster(), entry));
                 },
                 settings -> {
                     if (asked == shown) {

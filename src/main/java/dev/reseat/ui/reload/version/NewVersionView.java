@@ -62,7 +62,7 @@ public final class NewVersionView extends Overlay {
     private final Label place = PanelWidgets.words("", "code", "muted");
     private final NameField name = new NameField("version-confirm-name");
     private final HBox ticket;
-    private final CheckBox erase = new CheckBox(Messages.text("version.erase"));
+    private final CheckBox erase = new CheckBox();
     private final Button choose;
     private final Button register;
     private final Button check;
@@ -81,6 +81,9 @@ public final class NewVersionView extends Overlay {
 
     /// The file name that Reseat filled in. It follows the version until the user changes it or saves the program.
     private String proposed = "";
+
+    /// The settings from which the arguments and the image were filled last.
+    private Optional<InheritedSettings> takenOver = Optional.empty();
 
     private final CardStack shipped = new CardStack("reload-part", this::requestFocus);
     private final Label inherited = PanelWidgets.words("");
@@ -233,6 +236,7 @@ public final class NewVersionView extends Overlay {
     private void show(Optional<Subject> subject) {
         if (subject.isEmpty()) {
             taken = Optional.empty();
+            takenOver = Optional.empty();
             // the values of variables can be secrets
             inputs().forEach(TextInputControl::clear);
             copied = null;
@@ -256,20 +260,28 @@ public final class NewVersionView extends Overlay {
         open();
     }
 
-    /// Fills in the settings of the version in use, before those that the user has typed meanwhile.
     private void showInherited(NewVersionModel.Inherited now) {
-        now.settings()
-                .ifPresent(from -> {
-                    String old = VersionForm.argumentsOf(from);
-                    String typed = arguments.getText();
-                    arguments.setText(
-                            old.isEmpty() || typed.isEmpty() ? old + typed : old + "\n" + typed);
-                    if (taken.isEmpty() && image.getText().isEmpty()) {
-                        image.setText(from.image());
-                    }
-                    options.open(options.isOpen() || !(old + image.getText()).isEmpty());
-                });
+        now.settings().ifPresent(this::takeOver);
         showState();
+    }
+
+    /// Fills in the first settings before those that the user has typed meanwhile. Later ones replace only what is unchanged.
+    private void takeOver(InheritedSettings from) {
+        Optional<InheritedSettings> before = takenOver;
+        takenOver = Optional.of(from);
+        String old = VersionForm.argumentsOf(from);
+        String typed = arguments.getText();
+        if (before.isEmpty()) {
+            arguments.setText(old.isEmpty() || typed.isEmpty() ? old + typed : old + "\n" + typed);
+        } else if (typed.equals(VersionForm.argumentsOf(before.get()))) {
+            arguments.setText(old);
+        }
+        if (taken.isEmpty()
+                && image.getText().equals(before.map(InheritedSettings::image).orElse(""))) {
+            image.setText(from.image());
+        }
+        followVersion();
+        options.open(options.isOpen() || !(old + image.getText()).isEmpty());
     }
 
     private Optional<InheritedSettings> inheritance() {
@@ -302,7 +314,7 @@ public final class NewVersionView extends Overlay {
         }
         // The old image doesn't match a program's sum. The plan warns of dropping it.
         if (program.isPresent()
-                && inheritance().filter(from -> from.image().equals(image.getText())).isPresent()) {
+                && takenOver.filter(from -> from.image().equals(image.getText())).isPresent()) {
             image.clear();
         }
         sum.setText(program.map(Program::sha256).orElse(""));
@@ -317,7 +329,9 @@ public final class NewVersionView extends Overlay {
 
     private void propose() {
         proposed =
-                taken.flatMap(p -> model.rules().map(r -> r.fileName(p, version.getText())))
+                taken.flatMap(p ->
+                                model.rules()
+                                        .map(r -> r.fileName(p, version.getText(), inheritance())))
                         .orElse("");
         command.setText(proposed);
     }
@@ -367,6 +381,7 @@ public final class NewVersionView extends Overlay {
     }
 
     private void showState() {
+        form().ifPresent(model::followBuild);
         form().ifPresent(model::await);
         form().ifPresent(this::showState);
     }
@@ -399,7 +414,7 @@ public final class NewVersionView extends Overlay {
         // In a low window, the card needs the room.
         Visibility.show(about, !shipped.isVisible() || way.declared() || model.simulated());
         List<Card> all = new ArrayList<>(mistakes(form, step));
-        showSameVersion(plan);
+        showSameVersion(form, plan);
         Card steps = new StepsCard(model.steps(form), !way.declared()).card();
         // A warning about a block comes before the block. A plan is about the last step.
         all.addAll(way.declared() ? showDeclaration(form) : List.of());
@@ -442,8 +457,8 @@ public final class NewVersionView extends Overlay {
         return plan.filter(_ -> !keeps).map(p -> PlanCards.all(p, saidAbove(p))).orElse(List.of());
     }
 
-    /// Says that nothing is sent, or which variables would be lost, and offers to erase them.
-    private void showSameVersion(Optional<ReloadPlan> plan) {
+    /// Says that nothing is sent, or which variables would be lost, and offers to go on without them.
+    private void showSameVersion(VersionForm form, Optional<ReloadPlan> plan) {
         List<Card> said = new ArrayList<>();
         if (keepsEntry(plan)) {
             said.add(unchanged(plan.orElseThrow()));
@@ -454,6 +469,8 @@ public final class NewVersionView extends Overlay {
                             .with(new TextLine(TextLine.Mark.BAD, dropped.text())));
         }
         sameVersion.show(said);
+        boolean overwrites = model.rules().filter(r -> r.overwrites(form)).isPresent();
+        erase.setText(Messages.text(overwrites ? "version.erase" : "version.without"));
         Visibility.show(erase, !said.isEmpty() || erase.isSelected());
     }
 
@@ -462,10 +479,12 @@ public final class NewVersionView extends Overlay {
     }
 
     private static Card unchanged(ReloadPlan plan) {
-        return Card.framed("version-unchanged", Tone.NEUTRAL, "")
+        boolean unread = plan.says(Check.Code.LAUNCH_UNREAD);
+        return Card.framed("version-unchanged", unread ? Tone.ATTENTION : Tone.NEUTRAL, "")
                 .with(
-                        plan.checks().stream()
-                                .filter(c -> c.code() == Check.Code.ALREADY_REGISTERED)
+                        Stream.of(Check.Code.ALREADY_REGISTERED, Check.Code.LAUNCH_UNREAD)
+                                .flatMap(code ->
+                                        plan.checks().stream().filter(c -> c.code() == code))
                                 .map(c -> TextLine.plain(c.text()))
                                 .toArray(TextLine[]::new));
     }
