@@ -16,6 +16,7 @@ import dev.reseat.reload.state.FirstError;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.RunReporting;
 import dev.reseat.reload.verdict.AttentionNeeded;
+import dev.reseat.reload.verdict.Headline;
 import dev.reseat.reload.verdict.SharedCause;
 import dev.reseat.text.OneLine;
 import dev.reseat.text.Plurals;
@@ -75,7 +76,7 @@ final class RunText {
                 "Run %s: %s. %s"
                         .formatted(
                                 id(run.plan().id()),
-                                verdict.get().shown(),
+                                Headline.wordInCommand(run, verdict.get()),
                                 verdict.get().sentence()));
         printMessages(run, catalog, out);
         SharedCause.afterVerdict(run, messages(run).keySet().stream().limit(QUOTED).toList())

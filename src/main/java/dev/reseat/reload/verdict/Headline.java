@@ -13,10 +13,18 @@ public final class Headline {
 
     /// Returns the verdict's word, unless the events show more than stored verdicts tell apart.
     public static String word(ReloadRun run, Verdict verdict, Optional<PlainSuccess> plain) {
-        if (plain.equals(Optional.of(PlainSuccess.RELOADED))) {
+        if (plain.filter(PlainSuccess::done).isPresent()) {
             return "done";
         }
         return onlyFailed(run) ? "failed" : verdict.shown();
+    }
+
+    /// Returns the word for a command, which keeps the stored one unless connections show that their engines work.
+    public static String wordInCommand(ReloadRun run, Verdict verdict) {
+        Optional<PlainSuccess> plain = PlainSuccess.of(run);
+        return plain.isPresent() && PlainSuccess.connected(run)
+                ? word(run, verdict, plain)
+                : verdict.shown();
     }
 
     /// Returns true for a *partial* run of which nothing is known but the server's error.
@@ -41,6 +49,8 @@ public final class Headline {
                             .formatted(
                                     Plurals.of(run.plan().mounts().size(), "mount"),
                                     Plurals.of(run.nodes().size(), "node"));
+            case CONNECTED ->
+                    "Reloaded " + Plurals.of(run.plan().mounts().size(), "database engine");
             case ACCEPTED -> "The server accepted the reload";
         };
     }
@@ -52,6 +62,9 @@ public final class Headline {
                     .formatted(
                             run.nodes().size() == 1 ? "The" : "Each",
                             run.plan().mounts().size() == 1 ? "the" : "every");
+        }
+        if (plain == PlainSuccess.CONNECTED) {
+            return "The active node, which opens the connections, reported success.";
         }
         // That sentence is then about the verified mounts only.
         boolean partly = run.verdict().orElseThrow().detail() == Verdict.Detail.PARTLY_VERIFIED;

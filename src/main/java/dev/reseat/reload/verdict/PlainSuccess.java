@@ -1,19 +1,27 @@
 package dev.reseat.reload.verdict;
 
 import dev.reseat.reload.Check;
+import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.ExpectedBuild;
+import dev.reseat.reload.PlannedMount;
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.OwnAnswers;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Tells apart the green runs in which a restart left no trace. Stored verdicts have one word for both. Pure.
 public enum PlainSuccess {
     /// Each node that runs plugins has answered its own request, and shows the planned builds.
     RELOADED,
+    /// Only database engines were reloaded. The active node has answered its own request, and has connected for each of them.
+    CONNECTED,
     /// The server has accepted the requests, and the mounts respond.
     ACCEPTED;
 
@@ -41,7 +49,31 @@ public enum PlainSuccess {
                 leavesNoNodeOut(run.plan())
                         && run.placedCells()
                                 .allMatch(at -> OwnAnswers.at(run, at.place()) && showsPlanned(at));
-        return Optional.of(reloaded ? RELOADED : ACCEPTED);
+        if (reloaded) {
+            return Optional.of(RELOADED);
+        }
+        return Optional.of(leavesNoNodeOut(run.plan()) && connected(run) ? CONNECTED : ACCEPTED);
+    }
+
+    /// Returns true if each mount is an engine whose connection has reached its database. Only the active node opens connections.
+    static boolean connected(ReloadRun run) {
+        if (!run.plan().mounts().stream().allMatch(PlannedMount::hasConnections)) {
+            return false;
+        }
+        Set<MountPath> engines =
+                ConnectionResults.atEnd(run).all().stream()
+                        .map(ConnectionResults.AtNode::result)
+                        .filter(result -> result.state() == ConnectionResult.State.CONNECTS)
+                        .map(result -> result.connection().engine())
+                        .collect(Collectors.toSet());
+        int active = run.plan().nodes().indexOf(PlannedNode.activeOf(run.plan().nodes()));
+        return OwnAnswers.at(run, active)
+                && run.plan().mounts().stream().allMatch(m -> engines.contains(m.path()));
+    }
+
+    /// Returns true if the run may say *done*.
+    public boolean done() {
+        return this != ACCEPTED;
     }
 
     private static boolean leavesNoNodeOut(ReloadPlan plan) {

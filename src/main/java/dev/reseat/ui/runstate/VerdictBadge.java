@@ -34,7 +34,7 @@ public final class VerdictBadge {
             return none();
         }
         String word = Headline.word(run, run.verdict().get(), plain);
-        if (plain.equals(Optional.of(PlainSuccess.RELOADED))) {
+        if (plain.filter(PlainSuccess::done).isPresent()) {
             return new BadgeText(word, CellStatus.DONE.tone(), Headline.outcome(run, plain) + ".");
         }
         BadgeText stored = of(run.verdict().get());
