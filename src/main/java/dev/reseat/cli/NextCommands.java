@@ -246,6 +246,7 @@ record NextCommands(
             case DOWN_ON_STANDBYS -> "Once the clients are paused";
             case CLUSTER_MAY_STOP -> "To go on without a voter to spare";
             case STANDBY_MAY_RESTART -> "To go on without the missing files";
+            case CONNECTIONS_REOPEN -> "Once the databases have room";
             case REHEARSAL_UNCLEAR -> "Once the sums agree on each node";
         };
     }

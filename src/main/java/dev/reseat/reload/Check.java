@@ -28,7 +28,11 @@ public record Check(
 
     /// The codes that need an override only if the plan puts something at stake that works. Otherwise they just warn.
     public static final List<Code> MAY_NEED_OVERRIDE =
-            List.of(Code.CLUSTER_MAY_STOP, Code.STANDBY_MAY_RESTART, Code.SUCCESSOR_CANNOT_START);
+            List.of(
+                    Code.CLUSTER_MAY_STOP,
+                    Code.STANDBY_MAY_RESTART,
+                    Code.SUCCESSOR_CANNOT_START,
+                    Code.CONNECTIONS_REOPEN);
 
     /// Decides the color of a check, in the window and in a terminal.
     public enum Level {
@@ -169,6 +173,7 @@ public record Check(
         /// A mount couldn't save, and its server doesn't show whether it has restarted since.
         AWAITS_RESTART,
         BUILTINS_RESTART,
+        /// A move opens connections. If their idle sessions can fill a database, it is sent only if the user overrides this.
         CONNECTIONS_REOPEN,
         TEST_READS,
         /// The catalog entry has no sha256, so only the version is compared.
@@ -187,7 +192,7 @@ public record Check(
         CONNECTIONS_TRIED,
         /// No answer of the server tells beforehand that a connection's plugin starts again.
         CONNECTIONS_MAY_FAIL,
-        /// The server opens connections with a new version, and doesn't test them.
+        /// The server opens connections, and doesn't test them. A warning if they get a new version.
         CONNECTIONS_UNTESTED,
         CONNECTIONS_PINNED,
         NO_CONNECTIONS,

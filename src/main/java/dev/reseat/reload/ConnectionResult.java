@@ -1,6 +1,7 @@
 package dev.reseat.reload;
 
 import dev.reseat.reload.ReloadTarget.Connections.Config;
+import dev.reseat.vault.snapshot.DatabaseConnection;
 import java.util.regex.Pattern;
 
 /// The result of a database connection at one node.
@@ -16,14 +17,45 @@ public record ConnectionResult(
     /// Begins each error with which a server refuses to open a connection's new settings.
     private static final String NOT_OPENED = "error creating database object";
 
+    /// Matches the refusals of PostgreSQL, PgBouncer, MySQL, SQL Server, Oracle and Redis that come from a limit of sessions.
+    private static final Pattern NO_ROOM =
+            Pattern.compile(
+                    "SQLSTATE 53300|too many (connections|clients)|remaining connection slots|no more connections allowed"
+                            + "|max_user_connections|maximum number of \\S+ user connections|ORA-(00018|00020|02391|12516|12519|12520)"
+                            + "|max number of clients",
+                    Pattern.CASE_INSENSITIVE);
+
+    /// Matches their refusals of a user or a password.
+    private static final Pattern NO_LOGIN =
+            Pattern.compile(
+                    "authentication failed|not permitted to log in|(access denied|login failed) for user|ORA-(01017|28000|28001)|WRONGPASS",
+                    Pattern.CASE_INSENSITIVE);
+
+    /// Returns true if a database has refused a session because it has no room for another.
+    public static boolean noRoom(String words) {
+        return NO_ROOM.matcher(words).find();
+    }
+
+    /// Returns true if the cause lies at the database, so that it is the same for every node.
+    public static boolean refusedByDatabase(String words) {
+        return noRoom(words) || NO_LOGIN.matcher(words).find();
+    }
+
     /// Returns true if a server has refused new settings because their plugin has started, but doesn't reach its database.
     public static boolean unreachable(String words) {
         return words.contains(NOT_OPENED) && State.ofError(words) == State.CANNOT_CONNECT;
     }
 
     /// Says what to do about [State#CANNOT_CONNECT], as sentences.
-    public static String checkDatabase(String program) {
-        return "%s starts, but can’t connect. Check that the database is up, and read the server’s message."
+    public static String checkDatabase(String program, String words) {
+        if (noRoom(words)) {
+            return "The database has no room for another session. End idle sessions there, or raise its limit or that of the login.";
+        }
+        if (NO_LOGIN.matcher(words).find()) {
+            return "%s starts, but the database refuses its login. Check the user and password in the connection’s settings, and that this user may log in."
+                    .formatted(program);
+        }
+        return "%s starts, but can’t connect. Check that the database is up and accepts the login, and read the server’s message."
                 .formatted(program);
     }
 
@@ -54,9 +86,19 @@ public record ConnectionResult(
             return NO_START.matcher(words).find() ? CANNOT_START : CANNOT_CONNECT;
         }
 
+        /// Returns the result of a connection that the server has opened and verified.
+        public static State ofOpened(String plugin) {
+            return DatabaseConnection.logsIn(plugin) ? CONNECTS : STARTS;
+        }
+
         public String shown() {
             return shown;
         }
+    }
+
+    /// Returns true if it has the best result that its plugin can show.
+    public boolean opened() {
+        return state == State.CONNECTS || state == State.ofOpened(plugin);
     }
 
     public boolean down() {

@@ -5,6 +5,7 @@ import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.DatabaseConnection;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,11 @@ public record PlannedConnection(
 
     public boolean read() {
         return !plugin.isEmpty();
+    }
+
+    /// Returns true if opening it shows whether its database accepts the login.
+    public boolean testsLogin() {
+        return verifies && DatabaseConnection.logsIn(plugin);
     }
 
     /// Returns true if its plugin is known to be a part of the server.

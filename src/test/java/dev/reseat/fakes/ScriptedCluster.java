@@ -82,6 +82,8 @@ public final class ScriptedCluster extends PartialCluster {
             };
     private BiFunction<MountPath, String, DatabaseConnection> connections =
             DatabaseConnection::named;
+    private final Map<String, VaultFailure> unreadableConnections = new HashMap<>();
+    private final List<String> connectionsRead = new ArrayList<>();
     private Part<List<String>> connectionNames = Example.known(List.of());
     private AllNamespaces namespaces = AllNamespaces.AWAITED;
     private Probes probes = (_, _, _) -> RecordedCalls.SERVES;
@@ -166,6 +168,16 @@ public final class ScriptedCluster extends PartialCluster {
         connections = script;
     }
 
+    /// Makes the readings of connections fail, by names such as `db/main`.
+    public void unreadableConnections(Map<String, VaultFailure> failures) {
+        unreadableConnections.putAll(failures);
+    }
+
+    /// Lists the readings of connections by those names.
+    public List<String> connectionsRead() {
+        return List.copyOf(connectionsRead);
+    }
+
     /// Sets what each database engine lists.
     public ScriptedCluster connectionNames(Part<List<String>> listed) {
         connectionNames = listed;
@@ -190,7 +202,11 @@ public final class ScriptedCluster extends PartialCluster {
     @Override
     public Part<DatabaseConnection> readConnection(
             NodeAddress node, MountPath engine, String name) {
-        return Example.known(connections.apply(engine, name));
+        connectionsRead.add(engine + name);
+        VaultFailure failure = unreadableConnections.get(engine + name);
+        return failure == null
+                ? Example.known(connections.apply(engine, name))
+                : new Part.Unreadable<>(failure);
     }
 
     /// Sets the next answers in order. Later answers are successful.

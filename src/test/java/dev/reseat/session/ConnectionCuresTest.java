@@ -114,15 +114,15 @@ class ConnectionCuresTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "password authentication failed for user vault",
+                "connect: connection refused",
                 "permission denied for database app",
                 "lstat /etc/ssl/pg.key: no such file or directory"
             })
-    void aDatabaseThatRefusesTheLoginGetsNoCureForFiles(String error) throws JournalException {
+    void aDatabaseThatCannotBeUsedGetsNoCureForFiles(String error) throws JournalException {
         ReloadRun run = moveFails("error creating database object: unable to initialize: " + error);
 
         String cure =
-                "pg v2.0.0 starts, but can’t connect. Check that the database is up, and read the server’s message.";
+                "pg v2.0.0 starts, but can’t connect. Check that the database is up and accepts the login, and read the server’s message.";
         assertEquals(cure, run.verdict().orElseThrow().beside());
         Session session = rig.session();
         Assessment now = session.read();

@@ -370,7 +370,9 @@ class FailedConnectionTest {
 
     @Test
     void aGoodMoveEndsTheFailureOfAConnectionThatTheServerNeverTests() throws JournalException {
-        pinned(NEW, new DatabaseConnection(ENGINE, "payroll", "pg", "", NEW.version(), false));
+        pinned(
+                NEW,
+                new DatabaseConnection(ENGINE, "payroll", "pg", "", NEW.version(), false, null));
         assertEquals(1, remembered().size());
 
         rig.record(move(PAYROLL), r -> checked(r.sent(0).done(0), State.UNTESTED, "").closed());

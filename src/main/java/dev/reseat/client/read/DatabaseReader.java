@@ -35,7 +35,7 @@ import tools.jackson.databind.JsonNode;
 /// Reads the connections of database engines, first their names and then their configurations. Reads a few at a time, up to
 /// a maximum number, and skips cached ones.
 ///
-/// The answers also contain the connection's address and user. Only the plugin's name, its versions and `verify_connection` are used.
+/// The answers also contain the connection's address and user. Only hashes of them leave this package.
 public record DatabaseReader(
         ReadClient client, Supplier<NodeAddress> at, Namespace namespace, DatabaseCache cache) {
     /// Maximum number of engines and of connections per reading, because each costs a request.
@@ -157,7 +157,8 @@ public record DatabaseReader(
                 data.path("plugin_name").asString(""),
                 data.path("plugin_version").asString(""),
                 told(data),
-                data.path("verify_connection").asBoolean(true));
+                data.path("verify_connection").asBoolean(true),
+                ConnectionDetails.login(data.path("connection_details")).orElse(null));
     }
 
     private static @Nullable String told(JsonNode data) {

@@ -1,9 +1,12 @@
 package dev.reseat.reload.adviser;
 
+import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.PlannedConnection;
+import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget.Connections.Config;
+import dev.reseat.reload.Step;
 import dev.reseat.reload.memory.FollowUp;
 import dev.reseat.reload.memory.NextConnectionMove;
 import dev.reseat.reload.memory.NextStep;
@@ -13,19 +16,23 @@ import dev.reseat.reload.plan.FileChecks;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.text.Plurals;
+import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
+import dev.reseat.vault.snapshot.DeadBuild;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.SharedFiles;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -111,6 +118,43 @@ public final class ConnectionRules {
                 .<FollowUp>map(
                         some -> new NextStep(Kind.RETRY, some, plan.choice().scope(), nodes, null))
                 .toList();
+    }
+
+    /// Names the cure of the versions that a plan's open connections would have to start, although others can't.
+    static List<ManualStep> deadBuilds(Situation s, ReloadPlan plan) {
+        Set<MountPath> reloaded =
+                plan.mounts().stream().map(PlannedMount::path).collect(Collectors.toSet());
+        return DeadBuild.metBy(s.now().snapshot(), reloaded::contains).stream()
+                .map(build -> new ManualStep(ManualStep.Kind.REMOVE_OBSTACLE, build.sentences()))
+                .toList();
+    }
+
+    /// Objects to opening connections again after a database has refused one for lack of room.
+    static Optional<Objection> lacksRoom(Situation s, ReloadPlan plan) {
+        if (!s.hasSeries() || !s.hasConnections() || plan.connections().isEmpty()) {
+            return Optional.empty();
+        }
+        ReloadRun run = s.run();
+        Set<MountPath> engines = new HashSet<>();
+        s.connections().down().stream()
+                .filter(at -> ConnectionResult.noRoom(at.result().words()))
+                .forEach(at -> engines.add(at.result().connection().engine()));
+        boolean reloadMeetsIt =
+                plan.connections().stream().anyMatch(c -> engines.contains(c.config().engine()));
+        boolean moveMeetsIt =
+                plan.changesSettings()
+                        && run.plan().steps().stream().anyMatch(step -> hadNoRoom(run, step));
+        return reloadMeetsIt || moveMeetsIt
+                ? Optional.of(
+                        new Objection.NoRoom(
+                                new RunCures(s).connections(), !plan.changesSettings()))
+                : Optional.empty();
+    }
+
+    private static boolean hadNoRoom(ReloadRun run, Step step) {
+        return step instanceof Step.MoveConnection
+                && run.answer(step.number()).orElse(null) instanceof Answer.Failed failed
+                && ConnectionResult.noRoom(failed.words());
     }
 
     /// Names the cure of connections that a reading has failed to open. They need no reload, which would close the others too.

@@ -6,6 +6,7 @@ public enum NeededOverride {
     DOWN_ON_STANDBYS,
     CLUSTER_MAY_STOP,
     STANDBY_MAY_RESTART,
+    CONNECTIONS_REOPEN,
     /// The plan goes back to a shared file, and only the user can compare its sums.
     REHEARSAL_UNCLEAR
 }

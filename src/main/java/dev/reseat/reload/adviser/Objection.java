@@ -124,6 +124,20 @@ sealed interface Objection {
         }
     }
 
+    /// It opens sessions at a database that has had no room for one.
+    ///
+    /// @param cure empty if the verdict names it
+    /// @param reloads false for a move of connections
+    record NoRoom(List<ManualStep> cure, boolean reloads) implements Objection {
+        @Override
+        public Optional<String> note() {
+            return Optional.of(
+                    reloads
+                            ? "A connection opens by itself once its database has room. Reload its engine only after that, so that Reseat sees it connect."
+                            : "Each connection that moves takes another session, so make room first.");
+        }
+    }
+
     /// It reloads doubted mounts, which may work, with a build that may still fail.
     record EndangersDoubted(List<String> mounts) implements Objection {
         @Override

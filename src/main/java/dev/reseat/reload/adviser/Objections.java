@@ -165,6 +165,7 @@ final class Objections {
                                 tooFewReports(step),
                                 failedTwice(step, plan),
                                 needsNewerBuild(step),
+                                ConnectionRules.lacksRoom(s, plan),
                                 staysActive(step),
                                 refusedTwice(step),
                                 readDenied(step, plan),
@@ -205,12 +206,14 @@ final class Objections {
         }
         if (plan.sendable() && stops.isEmpty()) {
             // A reload of its engine would close such a connection for good.
-            List<ManualStep> register =
-                    manualSteps.unregisteredConnections(
-                            plan.mounts().stream().map(PlannedMount::path));
-            return register.isEmpty()
+            List<ManualStep> first =
+                    new ArrayList<>(
+                            manualSteps.unregisteredConnections(
+                                    plan.mounts().stream().map(PlannedMount::path)));
+            first.addAll(ConnectionRules.deadBuilds(s, plan));
+            return first.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(new Objection.PlanStops(Objection.Holds.THE_MOVE, register));
+                    : Optional.of(new Objection.PlanStops(Objection.Holds.THE_MOVE, first));
         }
         if (step.kind() == Kind.FINISH_REPAIR) {
             // Nothing is known to be wrong, so other steps don't wait for it.

@@ -105,7 +105,8 @@ record Outlook(Situation s, List<TriedStep> tried) {
     boolean connecting() {
         return clear()
                 && s.connections().all().stream()
-                        .anyMatch(r -> r.result().state() == ConnectionResult.State.CONNECTS);
+                        .map(ConnectionResults.AtNode::result)
+                        .anyMatch(ConnectionResult::opened);
     }
 
     /// Returns true if the server has refused the only run, and nothing has changed. That cause has to be removed first.

@@ -34,6 +34,7 @@ final class Overrides {
             case DOWN_ON_STANDBYS -> Optional.of(NeededOverride.DOWN_ON_STANDBYS);
             case CLUSTER_MAY_STOP -> Optional.of(NeededOverride.CLUSTER_MAY_STOP);
             case STANDBY_MAY_RESTART -> Optional.of(NeededOverride.STANDBY_MAY_RESTART);
+            case CONNECTIONS_REOPEN -> Optional.of(NeededOverride.CONNECTIONS_REOPEN);
             default -> Optional.empty();
         };
     }
@@ -46,6 +47,9 @@ final class Overrides {
         for (Check check : plan.checks()) {
             if (check.fails() && check.code() == Code.STANDBY_MAY_RESTART) {
                 all.add(new ManualStep(ManualStep.Kind.CHECK_FILES, check.text()));
+            }
+            if (check.fails() && check.code() == Code.CONNECTIONS_REOPEN) {
+                all.add(new ManualStep(ManualStep.Kind.REMOVE_OBSTACLE, check.text()));
             }
             if (check.fails() && check.code() == Code.CLUSTER_MAY_STOP && !startsNodes) {
                 all.add(spareVoter(s));

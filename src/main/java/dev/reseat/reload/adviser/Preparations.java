@@ -195,7 +195,7 @@ record Preparations(Situation s, StepPlanner planner) {
             return Needed.of(List.of(cures.beforeRestartOf(halfStarted)));
         }
         if (!(step instanceof NextStep reload) || ConnectionRules.proposed(step, s.run())) {
-            return Needed.of(cures.connections().stream().toList());
+            return Needed.of(cures.connections());
         }
         // A successful repair shows that the cause is gone, unless a mount is down elsewhere.
         boolean mended = !s.troubled() && s.damage().none() && noneDown(reload.mounts());

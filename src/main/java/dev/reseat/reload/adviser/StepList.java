@@ -50,7 +50,7 @@ record StepList(Situation s, List<TriedStep> tried) {
         Set<ManualStep> byHand = obstacles();
         byHand.addAll(forHeldSteps());
         if (s.hasSeries()) {
-            new RunCures(s).connections().ifPresent(byHand::add);
+            byHand.addAll(new RunCures(s).connections());
         }
         byHand.addAll(elsewhere);
         byHand.addAll(files);

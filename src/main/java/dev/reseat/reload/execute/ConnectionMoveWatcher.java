@@ -99,7 +99,7 @@ record ConnectionMoveWatcher(Readings readings, EventRecorder recorder) {
                         moved.config(),
                         moved.plugin(),
                         moved.after().orElse(((Connections) plan().choice().target()).version()),
-                        moved.verifies() ? State.CONNECTS : State.UNTESTED,
+                        moved.verifies() ? State.ofOpened(moved.plugin()) : State.UNTESTED,
                         "");
         String node = plan().nodes().getFirst().name();
         Answer answer = recorder.run().answer(step.number()).orElse(null);

@@ -1,6 +1,8 @@
 package dev.reseat.reload.execute;
 
+import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.ConnectionResult.State;
+import dev.reseat.reload.IdleSessions;
 import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.PlannedRequests;
@@ -9,6 +11,7 @@ import dev.reseat.reload.ReloadTarget.Connections.Config;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.PlannedRequest;
+import dev.reseat.vault.snapshot.DatabaseLogin;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// Resets the connections of reloaded engines one by one, within the limits of one run.
 ///
@@ -34,6 +38,7 @@ final class ConnectionResets {
     private static final int MOST_HANGS = 3;
 
     private static final String HUNG = "an earlier reset got no answer in time";
+    private static final String LIMITED = "Reseat limits its resets, which leave idle sessions";
 
     private final Cluster cluster;
     private final EventRecorder recorder;
@@ -45,6 +50,11 @@ final class ConnectionResets {
     /// The resets that are left for connections without an earlier failure. Those with one have their share set aside.
     private long left;
 
+    private final IdleSessions idle = new IdleSessions();
+
+    /// The databases that have had no room for a session.
+    private final Set<String> full = new HashSet<>();
+
     private int sessions;
     private int hangs;
 
@@ -53,13 +63,20 @@ final class ConnectionResets {
     /// @param program its plugin with the version
     /// @param verifies false if the server opens it without a login
     /// @param runsAsBefore true if its plugin is known to start, with the version that it had
+    /// @param login null if its reading shows no host
     record Candidate(
             Config config,
             String program,
             boolean builtin,
             boolean verifies,
             boolean failedBefore,
-            boolean runsAsBefore) {}
+            boolean runsAsBefore,
+            @Nullable DatabaseLogin login) {
+        /// Tells its database from others. Without a host, all connections of its program may share it.
+        private String database() {
+            return login == null ? program : Integer.toString(login.host());
+        }
+    }
 
     /// The resets of one engine.
     ///
@@ -73,6 +90,13 @@ final class ConnectionResets {
             Map<String, String> cannotStart,
             Set<String> started) {
         static final Round NONE = new Round(Map.of(), Map.of(), Map.of(), Set.of());
+
+        /// Creates the round of an engine that gets no reset.
+        static Round withheld(List<Candidate> connections, String why) {
+            Map<Config, String> untried = new HashMap<>();
+            connections.forEach(c -> untried.put(c.config(), why));
+            return new Round(Map.of(), untried, Map.of(), Set.of());
+        }
     }
 
     ConnectionResets(Cluster cluster, EventRecorder recorder, RunClock clock) {
@@ -95,12 +119,19 @@ final class ConnectionResets {
                 Comparator.comparing(Candidate::failedBefore)
                         .thenComparing(Candidate::runsAsBefore)
                         .thenComparing(c -> !c.verifies());
-        for (Candidate c : connections.stream().sorted(order).toList()) {
+        List<Candidate> ordered = connections.stream().sorted(order).toList();
+        Set<Candidate> needed = needed(ordered);
+        IdleSessions reserved = new IdleSessions();
+        needed.forEach(c -> reserved.add(c.login(), 1));
+        for (Candidate c : ordered) {
+            if (needed.contains(c)) {
+                reserved.add(c.login(), -1);
+            }
             Optional<String> skipped =
                     hangs > hangsBefore || hangs >= MOST_HANGS
                             ? Optional.of(HUNG)
                             : Optional.ofNullable(givenUp.get(c.program()))
-                                    .or(() -> reasonToSkip(c));
+                                    .or(() -> reasonToSkip(c, reserved));
             if (skipped.isPresent()) {
                 round.untried().put(c.config(), skipped.get());
                 continue;
@@ -119,6 +150,9 @@ final class ConnectionResets {
                 continue;
             }
             round.answers().put(c.config(), answer);
+            if (answer instanceof Answer.Failed failed && ConnectionResult.noRoom(failed.words())) {
+                full.add(c.database());
+            }
             if (answer instanceof Answer.Failed failed
                     && State.ofError(failed.words()) == State.CANNOT_START) {
                 round.cannotStart().put(c.program(), failed.words());
@@ -130,8 +164,34 @@ final class ConnectionResets {
         return round;
     }
 
-    private Optional<String> reasonToSkip(Candidate c) {
-        if (!c.builtin() && !started.contains(c.program())) {
+    /// Finds the resets that the verdict needs: those after an earlier failure, and the first of each program that may not start.
+    private Set<Candidate> needed(List<Candidate> ordered) {
+        Set<String> programs = new HashSet<>(started);
+        Set<Candidate> needed = new HashSet<>();
+        for (Candidate c : ordered) {
+            boolean first = !c.builtin() && !c.runsAsBefore() && programs.add(c.program());
+            if (c.verifies() && (first || c.failedBefore())) {
+                needed.add(c);
+            }
+        }
+        return needed;
+    }
+
+    /// @param reserved the sessions of the engine's later resets that the verdict needs
+    private Optional<String> reasonToSkip(Candidate c, IdleSessions reserved) {
+        if (c.verifies() && full.contains(c.database())) {
+            return Optional.of("the database had no room for another session");
+        }
+        boolean first = !c.builtin() && !started.contains(c.program());
+        // Nothing else shows whether that program starts.
+        if (first && !c.runsAsBefore() && !c.failedBefore()) {
+            return Optional.empty();
+        }
+        if (c.verifies()
+                && !idle.allow(c.login(), c.failedBefore() ? new IdleSessions() : reserved)) {
+            return Optional.of(LIMITED);
+        }
+        if (first) {
             return Optional.empty();
         }
         if (!c.verifies()) {
@@ -140,9 +200,7 @@ final class ConnectionResets {
                     : Optional.of("the server tests no login with verify_connection=false");
         }
         boolean room = c.failedBefore() ? sessions < MOST_SESSIONS : left > 0;
-        return room
-                ? Optional.empty()
-                : Optional.of("Reseat limits its resets, which leave idle sessions");
+        return room ? Optional.empty() : Optional.of(LIMITED);
     }
 
     /// Returns the answer. Empty if the journal didn't take the intent, so that nothing was sent.
@@ -161,8 +219,9 @@ final class ConnectionResets {
         if (!c.failedBefore()) {
             left--;
         }
-        if (answer instanceof Answer.Done && c.verifies()) {
+        if ((answer instanceof Answer.Done || answer instanceof Answer.Lost) && c.verifies()) {
             sessions++;
+            idle.add(c.login(), 1);
         }
         if (answer instanceof Answer.Lost || (slow && !(answer instanceof Answer.Done))) {
             hangs++;

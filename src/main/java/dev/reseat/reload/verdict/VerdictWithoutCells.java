@@ -35,6 +35,7 @@ import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Capabilities;
+import dev.reseat.vault.snapshot.DatabaseConnection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -155,7 +156,8 @@ final class VerdictWithoutCells {
         if (plan.choice().target() instanceof ReloadTarget.Connections move
                 && ConnectionResult.unreachable(failed.words())
                 && ConnectionResults.atEnd(run).down().isEmpty()) {
-            return ConnectionResult.checkDatabase(move.plugin() + " " + move.label());
+            return ConnectionResult.checkDatabase(
+                    move.plugin() + " " + move.label(), failed.words());
         }
         Optional<String> file = Optional.empty();
         PluginErrorGuide.Request request = PluginErrorGuide.Request.OTHER;
@@ -301,6 +303,9 @@ final class VerdictWithoutCells {
         boolean shown = plan.connections().stream().allMatch(VerdictWithoutCells::reportsVersion);
         String connected =
                 "The server has connected to " + (done == 1 ? "its database." : "their databases.");
+        if (!DatabaseConnection.logsIn(moved.plugin())) {
+            connected = "The plugin starts, but tests no login. Request credentials to see that.";
+        }
         return new Verdict(shown ? VERIFIED : ACCEPTED, now, joined(List.of(connected, rest)));
     }
 

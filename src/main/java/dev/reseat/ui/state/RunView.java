@@ -1,6 +1,5 @@
 package dev.reseat.ui.state;
 
-import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadEvent;
@@ -274,7 +273,7 @@ public record RunView(
                 .forEach(c -> failed.add(c.config()));
         if (!failed.isEmpty()) {
             ConnectionResults.of(run()).all().stream()
-                    .filter(c -> c.result().state() == ConnectionResult.State.CONNECTS)
+                    .filter(c -> c.result().opened())
                     .forEach(c -> failed.remove(c.result().connection()));
         }
         return failed.stream().map(Config::engine).collect(Collectors.toSet());

@@ -24,13 +24,15 @@ import org.jspecify.annotations.Nullable;
 /// @param version the configured `plugin_version`; empty for unversioned or builtin, and if it was not read
 /// @param running `running_plugin_version`; null if the server doesn't report it
 /// @param verifies false if the server opens it without testing it (`verify_connection`). Only Vault stores that.
+/// @param login null if its configuration shows no host
 public record DatabaseConnection(
         MountPath engine,
         String name,
         String plugin,
         String version,
         @Nullable String running,
-        boolean verifies) {
+        boolean verifies,
+        @Nullable DatabaseLogin login) {
     /// Separates engine and connection name in a label.
     public static final String BELOW = " › ";
 
@@ -40,11 +42,16 @@ public record DatabaseConnection(
             String plugin,
             String version,
             @Nullable String running) {
-        this(engine, name, plugin, version, running, true);
+        this(engine, name, plugin, version, running, true, null);
     }
 
     public static DatabaseConnection named(MountPath engine, String name) {
         return new DatabaseConnection(engine, name, "", "", null);
+    }
+
+    /// Returns false for MongoDB Atlas's plugin, which sends nothing when it opens, whatever its keys.
+    public static boolean logsIn(String plugin) {
+        return !plugin.contains("mongodbatlas");
     }
 
     /// Returns true if its configuration was read.

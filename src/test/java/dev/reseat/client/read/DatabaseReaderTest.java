@@ -11,6 +11,7 @@ import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.DatabaseLogin;
 import dev.reseat.vault.snapshot.Databases;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,14 +37,21 @@ class DatabaseReaderTest {
     }
 
     @Test
-    void connectionsComeAfterTheMountsWithPluginAndVersionAndNothingElse() {
+    void connectionsComeAfterTheMountsWithPluginVersionAndHashesAndNothingElse() {
         List<ClusterSnapshot> seen = new ArrayList<>();
         played.cluster(Namespace.ROOT).read(seen::add);
 
         Databases databases = seen.getLast().databases().known().orElseThrow();
         assertEquals(
                 List.of(
-                        new DatabaseConnection(DB, "app", "postgresql-database-plugin", "", null),
+                        new DatabaseConnection(
+                                DB,
+                                "app",
+                                "postgresql-database-plugin",
+                                "",
+                                null,
+                                true,
+                                DatabaseLogin.of("127.0.0.1:1", "app")),
                         new DatabaseConnection(DB, "main", "oracle-db", "v0.11.0", null)),
                 databases.connections());
         assertFalse(databases.cut());

@@ -13,22 +13,25 @@ import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.RecordedCalls;
 import dev.reseat.fakes.ScriptedCluster;
 import dev.reseat.reload.Check;
+import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.ConnectionResult.State;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
-import dev.reseat.reload.ReloadTarget.Connections.Config;
 import dev.reseat.reload.SimulatedRun;
 import dev.reseat.reload.Stop;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.ReloadRun;
+import dev.reseat.reload.verdict.Headline;
+import dev.reseat.reload.verdict.PlainSuccess;
 import dev.reseat.reload.verdict.ReloadResults;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.PlannedRequest;
+import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
@@ -37,6 +40,7 @@ import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.DatabaseLogin;
 import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
@@ -44,6 +48,7 @@ import dev.reseat.vault.traits.ServerTraits;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -51,8 +56,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Reloads of engines that each have connections with the same names. A reset is written as `db-0/ant`.
@@ -60,11 +67,15 @@ class ConnectionResetsTest {
     private static final Answer NO_LOGIN = failed("password authentication failed");
     private static final Answer NO_START = failed("unable to create database instance");
     private static final Answer TIMEOUT = failed("timeout exceeded during Initialize");
+    private static final Answer DENIED = new Answer.Refused(403, "permission denied", "refused");
+    private static final DatabaseLogin KEEPER = DatabaseLogin.of("db.example.com", "keeper");
+    private static final String ATLAS = "mongodbatlas-database-plugin";
     private static final Catalog CATALOG =
             new Catalog(
                     List.of(
                             new Plugin(PluginType.DATABASE, "store", OLD, false, ""),
                             new Plugin(PluginType.DATABASE, "pg", Example.builtin(), true, ""),
+                            new Plugin(PluginType.DATABASE, ATLAS, Example.builtin(), true, ""),
                             Example.row("db-0/", "database", Example.builtin())),
                     List.of());
 
@@ -72,6 +83,10 @@ class ConnectionResetsTest {
     private ServerTraits server = VAULT_1_20;
     private List<String> names = List.of("ant", "bee", "cat");
     private int engines = 1;
+    private ReloadScope scope = ReloadScope.LOCAL;
+    private String builtin = "pg";
+    private Function<String, @Nullable DatabaseLogin> logins = _ -> null;
+    private Map<String, VaultFailure> unreadable = Map.of();
     private Predicate<String> external = _ -> false;
     private Predicate<String> verifies = _ -> true;
     private Function<String, Answer> answers = _ -> RecordedCalls.DONE;
@@ -94,10 +109,11 @@ class ConnectionResetsTest {
         return new DatabaseConnection(
                 engine,
                 name,
-                own ? "store" : "pg",
+                own ? "store" : builtin,
                 version,
                 own && server.pins() ? version : null,
-                verifies.test(name));
+                verifies.test(name),
+                logins.apply(engine + name));
     }
 
     private ClusterSnapshot snapshot() {
@@ -130,7 +146,7 @@ class ConnectionResetsTest {
                 Plans.planner(InstantSource.fixed(Example.START))
                         .plan(
                                 Assessment.of(snapshot).with(memory),
-                                new ReloadChoice(all, ReloadScope.LOCAL, Pace.ONE_BY_ONE),
+                                new ReloadChoice(all, scope, Pace.ONE_BY_ONE),
                                 Plans.CONNECTION);
         cluster =
                 stage.cluster(plan)
@@ -138,6 +154,7 @@ class ConnectionResetsTest {
                         .connectionNames(known(names))
                         .intercepts((_, request) -> reset(request).map(this::answer));
         cluster.connections(this::connection);
+        cluster.unreadableConnections(unreadable);
         ReloadRun run = stage.run(cluster, plan);
         remembered = ReloadResults.of(run).failed();
         return run;
@@ -279,7 +296,7 @@ class ConnectionResetsTest {
 
     @Test
     void aTokenWithoutTheRightIsRefusedOnceAndStaysGreen() throws Exception {
-        answers = _ -> new Answer.Refused(403, "permission denied", "refused");
+        answers = _ -> DENIED;
 
         assertGreen(
                 reload(),
@@ -329,21 +346,166 @@ class ConnectionResetsTest {
                 ConnectionResults.of(run).all().stream().map(at -> at.result().state()).toList());
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {32, 33})
-    void aMoveWarnsOfMoreSessionsThanAReloadLeaves(int count) {
-        names = many(count);
-        external = _ -> true;
-        List<Config> all = names.stream().map(n -> new Config(new MountPath("db-0/"), n)).toList();
-        ReloadTarget move = new ReloadTarget.Connections("store", OLD.version(), all);
+    @Test
+    void aLoginKeepsTwoSessionsOverAllEngines() throws Exception {
+        engines = 2;
+        logins = reset -> DatabaseLogin.of("db", reset.endsWith("cat") ? reset : "keeper");
 
-        ReloadPlan plan =
-                Plans.of(snapshot(), new ReloadChoice(move, ReloadScope.LOCAL, Pace.CAREFUL));
-        assertEquals(
-                count > 32,
+        assertGreen(reload(), "2 connections weren’t tried");
+        assertEquals(List.of("db-0/ant", "db-0/bee", "db-0/cat", "db-1/cat"), resets());
+    }
+
+    @Test
+    void aHostKeepsEightSessionsAndHoldsUpNoOther() throws Exception {
+        engines = 2;
+        names = many(10);
+        logins = reset -> DatabaseLogin.of(reset.startsWith("db-0/") ? "shared" : reset, reset);
+
+        assertGreen(reload(), "2 connections weren’t tried");
+        assertEquals(18, resets().size());
+    }
+
+    @Test
+    void aRefusedLoginLeavesNoSessionSoARootRotationShowsAllItsVictims() throws Exception {
+        names = many(5);
+        logins = _ -> KEEPER;
+        answers = reset -> reset.endsWith("c100") ? RecordedCalls.DONE : NO_LOGIN;
+
+        reload();
+        assertEquals(4, remembered.size());
+    }
+
+    @Test
+    void aConnectionThatHasFailedGetsItsLoginsSessionBeforeOthers() throws Exception {
+        logins = _ -> KEEPER;
+        answer(NO_LOGIN, "db-0/ant");
+        reload();
+
+        answer(NO_LOGIN);
+        assertGreen(reload(), "2 connections have opened again.");
+        assertEquals(List.of("db-0/bee", "db-0/ant"), resets());
+    }
+
+    @Test
+    void theCureOfManyFailuresTakesNoMoreSessionsAndVouchesForNoOther() throws Exception {
+        logins = _ -> KEEPER;
+        answers = _ -> NO_LOGIN;
+        reload();
+
+        answer(NO_LOGIN);
+        assertFalse(verdict(reload()).confirmed());
+        assertEquals(2, resets().size());
+    }
+
+    @Test
+    void theFirstResetOfAnExternalVersionCountsForItsLogin() throws Exception {
+        server = BAO_2_7;
+        logins = _ -> KEEPER;
+        external = reset -> reset.endsWith("cat");
+
+        assertGreen(reload(), "1 connection wasn’t tried");
+        assertEquals(List.of("db-0/cat", "db-0/ant"), resets());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "FATAL: sorry, too many clients already (SQLSTATE 53300)",
+                "Error 1203 (42000): User app already has more than 'max_user_connections' active connections",
+                "ORA-02391: exceeded simultaneous SESSIONS_PER_USER limit"
+            })
+    void aRefusalForLackOfRoomEndsTheResetsOfItsHostOnly(String error) throws Exception {
+        engines = 2;
+        logins = reset -> DatabaseLogin.of(reset.endsWith("cat") ? "other" : "full", reset);
+        answer(failed(error), "db-0/ant");
+
+        Verdict verdict = verdict(reload());
+        assertEquals(List.of("db-0/ant", "db-0/cat", "db-1/cat"), resets());
+        assertTrue(verdict.beside().contains("had no room"), verdict::toString);
+    }
+
+    @Test
+    void theHashesOfALoginReachNoEvent() throws Exception {
+        logins = _ -> KEEPER;
+        String recorded = reload() + " " + snapshot();
+
+        assertFalse(recorded.contains(Integer.toString(KEEPER.host())));
+        assertFalse(recorded.contains(Integer.toString(KEEPER.login())));
+    }
+
+    static Stream<VaultFailure> timeouts() {
+        return Stream.of(
+                new VaultFailure.TimedOut(Example.tried(), Duration.ofSeconds(10)),
+                new VaultFailure.NotVault(Example.tried(), 504, "Gateway Time-out"),
+                new VaultFailure.Rejected(Example.tried(), 500, "context deadline exceeded"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("timeouts")
+    void aReadingThatTimesOutIsItsEnginesLastRequest(VaultFailure timeout) throws Exception {
+        unreadable = Map.of("db-0/bee", timeout);
+
+        assertFalse(verdict(reload()).confirmed());
+        assertEquals(List.of("db-0/ant", "db-0/bee"), cluster.connectionsRead());
+        assertEquals(List.of(), resets());
+    }
+
+    @Test
+    void aReadingThatFailsAtOnceHoldsUpNoOtherConnection() throws Exception {
+        unreadable = Map.of("db-0/bee", new VaultFailure.Rejected(Example.tried(), 500, "broken"));
+        reload();
+        assertEquals(List.of("db-0/ant", "db-0/cat"), resets());
+    }
+
+    @Test
+    void thePlanNamesTheLoginsThatCannotBeTestedAndPromisesOnlyTheOthers() throws Exception {
+        assertFalse(reload().plan().says(Check.Code.CONNECTIONS_UNTESTED));
+
+        verifies = _ -> false;
+        ReloadPlan plan = reload().plan();
+        Check note =
                 plan.checks().stream()
-                        .anyMatch(c ->
-                                c.code() == Check.Code.CONNECTIONS_REOPEN
-                                        && c.level() == Check.Level.WARNING));
+                        .filter(c -> c.code() == Check.Code.CONNECTIONS_UNTESTED)
+                        .findFirst()
+                        .orElseThrow();
+
+        assertEquals(Check.Level.NOTE, note.level());
+        assertTrue(note.text().matches(".*db-0/ › ant.*verify_connection=true.*"), note::text);
+        assertFalse(plan.says(Check.Code.CONNECTIONS_TRIED));
+    }
+
+    @Test
+    void atlasShowsOnlyThatItsPluginStartsWhichEndsItsFailure() throws Exception {
+        builtin = ATLAS;
+        names = List.of("ant");
+        answers = _ -> failed("public_key cannot be empty");
+        reload();
+
+        answer(NO_LOGIN);
+        ReloadRun run = reload();
+        ConnectionResult result = ConnectionResults.of(run).all().getFirst().result();
+
+        assertEquals(State.STARTS, result.state());
+        assertGreen(run, "can start its plugin");
+        assertTrue(
+                ReloadResults.of(run).succeeded().stream()
+                        .anyMatch(s -> s.connection().equals("ant")));
+    }
+
+    @Test
+    void aGlobalReloadIsDoneOnceAConnectionOfEachEngineHasConnected() throws Exception {
+        server = BAO_2_7;
+        scope = ReloadScope.GLOBAL;
+        engines = 2;
+        assertEquals(List.of("done", "done"), words(reload()));
+
+        answers = reset -> reset.startsWith("db-0/") ? RecordedCalls.DONE : DENIED;
+        assertEquals(List.of("done, unverified", "done, unverified"), words(reload()));
+    }
+
+    private static List<String> words(ReloadRun run) {
+        return List.of(
+                Headline.word(run, verdict(run), PlainSuccess.of(run)),
+                Headline.wordInCommand(run, verdict(run)));
     }
 }

@@ -54,7 +54,8 @@ class ConnectionPicturesTest {
                                         ORACLE,
                                         "v0.11.0",
                                         "v0.11.0",
-                                        !c.name().equals("reports")))
+                                        !c.name().equals("reports"),
+                                        null))
                         .toList();
         return sample.withCatalog(
                         Example.known(

@@ -42,6 +42,7 @@ public final class PlanCards {
                     Check.Code.RELOAD_SPREADS,
                     Check.Code.BUILTINS_RESTART,
                     Check.Code.CONNECTIONS_MAY_FAIL,
+                    Check.Code.CONNECTIONS_UNTESTED,
                     Check.Code.STOPS_AT_FIRST_FAILURE,
                     Check.Code.TRIAL_OPEN);
 
