@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.cli.CommandUser;
 import dev.reseat.cli.PrintedSteps;
 import dev.reseat.fakes.Example;
+import dev.reseat.fakes.FakeRuns;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.ConnectionResult;
@@ -32,8 +33,10 @@ import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -110,14 +113,18 @@ class ConnectionHarmTest {
     }
 
     private ReloadRun reloadOfWest(ConnectionResult... results) throws JournalException {
+        return reloadOfWest(_ -> {}, results);
+    }
+
+    private ReloadRun reloadOfWest(Consumer<FakeRuns> later, ConnectionResult... results)
+            throws JournalException {
         return rig.record(
                 rig.plan(WEST.value()),
-                r ->
-                        r.sent(0)
-                                .done(0)
-                                .seen(0, 0, Example.builtin())
-                                .then(n -> checked(n, WEST, results))
-                                .closed());
+                r -> {
+                    r.sent(0).done(0).seen(0, 0, Example.builtin());
+                    r.then(n -> checked(n, WEST, results)).closed();
+                    later.accept(r);
+                });
     }
 
     /// Moves the first connection, and gets an error for the second.
@@ -213,6 +220,29 @@ class ConnectionHarmTest {
         assertTrue(manual(steps).contains("no room for another session"), manual(steps));
         assertTrue(manual(steps).contains("refuses its login"), manual(steps));
         assertEquals(1, steps.of(Kind.RETRY).size(), "only a reload ends the failure");
+    }
+
+    @Test
+    void afterACheckTheReloadFollowsTheStepToMakeRoom() throws JournalException {
+        rig.databases(CATALOG, running(WEST, "a", OLD));
+        NextSteps steps = after(reloadOfWest(FakeRuns::checkedAgain, refused(WEST, "a", NO_ROOM)));
+
+        assertEquals(Kind.RETRY, steps.recommended().orElseThrow().kind());
+        assertTrue(manual(steps).contains("no room for another session"), manual(steps));
+    }
+
+    @Test
+    void failuresThatTheLimitHasLeftUntriedSendNobodyToLookForACause() throws JournalException {
+        rig.databases(CATALOG, running(WEST, "a", OLD), running(WEST, "b", OLD));
+        ConnectionResult a = refused(WEST, "a", NO_LOGIN);
+        ConnectionResult b = refused(WEST, "b", NO_LOGIN);
+        reloadOfWest(a, b);
+        rig.pass(Duration.ofMinutes(1));
+
+        NextSteps steps =
+                after(reloadOfWest(a.as(State.CONNECTS, ""), b.as(State.UNKNOWN, "limit")));
+        assertTrue(steps.recommended().orElseThrow().step().repairs());
+        assertEquals("", manual(steps));
     }
 
     @Test

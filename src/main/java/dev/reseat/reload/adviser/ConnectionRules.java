@@ -24,6 +24,7 @@ import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.DeadBuild;
+import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.SharedFiles;
@@ -120,6 +121,18 @@ public final class ConnectionRules {
                 .toList();
     }
 
+    /// Returns true if a step is only for earlier failures of connections, while all that the last run has tried have opened.
+    static boolean onlyUntried(FollowUp step, Situation s) {
+        Set<MountPath> engines = Situation.mountsOf(List.of(step));
+        return s.damage().none()
+                && s.connections().down().isEmpty()
+                && ConnectionResults.unanswered(s.run()).isEmpty()
+                && s.connections().all().stream().anyMatch(at -> at.result().opened())
+                && s.openHere()
+                        .filter(f -> engines.contains(f.mount().path()))
+                        .allMatch(FailedReload::ofConnection);
+    }
+
     /// Names the cure of the versions that a plan's open connections would have to start, although others can't.
     static List<ManualStep> deadBuilds(Situation s, ReloadPlan plan) {
         Set<MountPath> reloaded =
@@ -129,7 +142,8 @@ public final class ConnectionRules {
                 .toList();
     }
 
-    /// Objects to opening connections again after a database has refused one for lack of room.
+    /// Objects to opening connections again after a database has refused one for lack of room. No check can see
+    /// that the user has made room, so the engine's reload follows the first check.
     static Optional<Objection> lacksRoom(Situation s, ReloadPlan plan) {
         if (!s.hasSeries() || !s.hasConnections() || plan.connections().isEmpty()) {
             return Optional.empty();
@@ -140,7 +154,9 @@ public final class ConnectionRules {
                 .filter(at -> ConnectionResult.noRoom(at.result().words()))
                 .forEach(at -> engines.add(at.result().connection().engine()));
         boolean reloadMeetsIt =
-                plan.connections().stream().anyMatch(c -> engines.contains(c.config().engine()));
+                !s.checkedAgain()
+                        && plan.connections().stream()
+                                .anyMatch(c -> engines.contains(c.config().engine()));
         boolean moveMeetsIt =
                 plan.changesSettings()
                         && run.plan().steps().stream().anyMatch(step -> hadNoRoom(run, step));

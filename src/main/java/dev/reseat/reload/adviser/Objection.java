@@ -133,7 +133,7 @@ sealed interface Objection {
         public Optional<String> note() {
             return Optional.of(
                     reloads
-                            ? "A connection opens by itself once its database has room. Reload its engine only after that, so that Reseat sees it connect."
+                            ? "A connection opens by itself once its database has room. Only then reload its engine, which ends this alarm."
                             : "Each connection that moves takes another session, so make room first.");
         }
     }

@@ -197,6 +197,12 @@ record Preparations(Situation s, StepPlanner planner) {
         if (!(step instanceof NextStep reload) || ConnectionRules.proposed(step, s.run())) {
             return Needed.of(cures.connections());
         }
+        if (ConnectionRules.onlyUntried(step, s)) {
+            return new Needed(
+                    List.of(),
+                    Optional.of(
+                            "Some connections that have failed before weren’t tried, because Reseat limits its resets. Each reload of their engine tries more of them."));
+        }
         // A successful repair shows that the cause is gone, unless a mount is down elsewhere.
         boolean mended = !s.troubled() && s.damage().none() && noneDown(reload.mounts());
         if (mended && s.run().plan().stepsDown()) {

@@ -34,6 +34,11 @@ record WindowPanelHost(WindowModel window, NewVersionModel newVersion) implement
     }
 
     @Override
+    public void refresh() {
+        window.refresh();
+    }
+
+    @Override
     public void go(Namespace namespace) {
         window.navigation().namespaces().go(namespace);
     }

@@ -19,6 +19,9 @@ public interface PanelHost {
 
     void go(Namespace namespace);
 
+    /// Reads the cluster again, with its database connections.
+    void refresh();
+
     /// Registers a new version of a plugin, and passes it on.
     void register(ReloadTarget.OfPlugin plugin, Consumer<String> registered);
 

@@ -171,7 +171,7 @@ public final class PlanView extends VBox {
     private void judge(ReloadPlan plan, String trouble, boolean busy) {
         RehearsalModel.Known known = model.rehearsal().known(plan);
         RehearsalCards rehearsal =
-                new RehearsalCards(plan, known, () -> model.rehearsal().check(plan), host::copying);
+                new RehearsalCards(plan, known, () -> check(plan), host::copying);
         List<Check> denied =
                 plan.checks().stream().filter(c -> plan.sendable() && c.denied()).toList();
         List<Check> unbegun =
@@ -260,6 +260,14 @@ public final class PlanView extends VBox {
         PanelWidgets.shorten(send, busy ? starting(plan) : action(plan, alarming), model.names());
         send.setDisable(busy || known.busy() || refused || !plan.sendable());
         PanelWidgets.shorten(reason, reason(plan, refused, known.busy()), model.names());
+    }
+
+    /// Only a new reading shows that a database connection opens again.
+    private void check(ReloadPlan plan) {
+        if (!plan.connections().isEmpty() && plan.says(Check.Code.FAILS_ON_NODE)) {
+            host.refresh();
+        }
+        model.rehearsal().check(plan);
     }
 
     private static String starting(ReloadPlan plan) {
