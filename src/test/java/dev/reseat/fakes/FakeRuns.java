@@ -367,6 +367,13 @@ public final class FakeRuns implements Runs {
                         i, now, 9, List.of(mounts), List.of(), List.of(), List.of()));
     }
 
+    /// Adds a survey that finds other mounts which respond, although their start has failed.
+    public FakeRuns halfStarted(ReloadEvent.DownMount... mounts) {
+        return then(i ->
+                new ReloadEvent.Surveyed(
+                        i, now, 9, List.of(), List.of(), List.of(), List.of(mounts)));
+    }
+
     /// Adds a later check, which finds that everything responds.
     public FakeRuns checkedAgain() {
         return then(i -> new ReloadEvent.CheckedAgain(i, now, 5, List.of(), List.of(), List.of()));

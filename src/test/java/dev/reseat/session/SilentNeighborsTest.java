@@ -458,6 +458,40 @@ class SilentNeighborsTest {
     }
 
     @Test
+    void aDoubtEndsOnceTheNeighborRunsAnotherVersion() throws JournalException {
+        rig.failsToInitialize(BILLING);
+
+        rig.put(Example.mount(CRM, "docs", OLD.version(), NEW));
+        assertEquals(List.of(CRM), doubted(), "it is only set to it");
+
+        rig.put(Example.mount(CRM, "docs", OLD.version(), OLD));
+        assertEquals(List.of(), doubted());
+    }
+
+    @Test
+    void aFailedStartEndsOnceTheNeighborRunsAnotherVersion() throws JournalException {
+        DownMount failed =
+                new DownMount(
+                        new MountLocation(Namespace.ROOT, new MountPath(CRM)),
+                        "bao-0",
+                        FailureRig.CAUSE);
+        for (ReloadPlan plan : List.of(rig.plan(BILLING), rig.plan(BILLING, CRM))) {
+            rig.runs(CRM, NEW);
+            ends(plan, FailureRig.failed(BILLING), r -> r.seen(0, 0, NEW).halfStarted(failed));
+            assertTrue(rig.standing().contains("crm/ on bao-0"));
+
+            rig.runs(CRM, new PluginBuild(NEW.version(), OLD.sha256()));
+            assertTrue(rig.standing().contains("crm/ on bao-0"), "another sum may be an old one");
+
+            rig.put(Example.mount(CRM, "docs", OLD.version(), new PluginBuild(OLD.version(), "")));
+            assertTrue(rig.standing().contains("crm/ on bao-0"), "that reload has failed");
+
+            rig.put(Example.mount(CRM, "docs", OLD.version(), OLD));
+            assertEquals(List.of("billing/ on bao-0"), rig.standing());
+        }
+    }
+
+    @Test
     void aDoubtEndsAfterADay() throws JournalException {
         joinsAndFails();
         goesBack();

@@ -89,7 +89,9 @@ final class CuredFiles {
             return false;
         }
         boolean isNew =
-                failure.buildsWhileFailed().stream().anyMatch(b -> !b.version().equals(version));
+                !failure.ofNeighbor()
+                        && failure.buildsWhileFailed().stream()
+                                .anyMatch(b -> !b.version().equals(version));
         return checked || (isNew && row.down().isEmpty() && row.unanswered().isEmpty());
     }
 

@@ -25,7 +25,7 @@ import java.util.Set;
 /// @param accessor empty if the server reported none
 /// @param plugin empty for a neighbor, which failed during the reload of other mounts
 /// @param tried the build that should start; without a sha256 if that was unknown
-/// @param buildsWhileFailed the builds that the mount may report while it is failed
+/// @param buildsWhileFailed the builds that the mount may report while it is failed; of a neighbor only the versions, if any are known
 /// @param words the server's error text, on one line
 /// @param errorForUser only for display; rules read `words`
 /// @param run the ID of the run
@@ -255,6 +255,7 @@ public record FailedReload(
         return seen instanceof MountReading.NoMount
                 || (seen instanceof MountReading.Own own
                         && (!isAbout(own.accessor())
+                                || hasLeftProcess(own.running(), traits)
                                 || (restarted(own, traits) && !tried(own.running()))));
     }
 
@@ -267,6 +268,15 @@ public record FailedReload(
         boolean answers = probe instanceof Probe.Serves || probe instanceof Probe.CannotSave;
         return (sign == Sign.DOWN && answers)
                 || (seen instanceof MountReading.Own own && restarted(own, traits));
+    }
+
+    /// Compares only the version, because a neighbor can show an older sha256 than its process has.
+    private boolean hasLeftProcess(PluginBuild running, ServerTraits traits) {
+        return ofNeighbor()
+                && !buildsWhileFailed.isEmpty()
+                && !running.blank()
+                && !traits.failed(running)
+                && buildsWhileFailed.stream().noneMatch(b -> b.version().equals(running.version()));
     }
 
     private boolean restarted(MountReading.Own seen, ServerTraits traits) {
