@@ -27,7 +27,6 @@ import dev.reseat.app.Main;
 import dev.reseat.client.HttpCluster;
 import dev.reseat.client.http.RequestPace;
 import dev.reseat.client.send.ReloadSender;
-import dev.reseat.reload.adviser.ClearingReload;
 import dev.reseat.reload.adviser.MountAdvice;
 import dev.reseat.reload.adviser.MoveAlong;
 import dev.reseat.reload.adviser.NextSteps;
@@ -296,8 +295,7 @@ class ArchitectureTest {
                         NextSteps.class,
                         Recommendation.class,
                         MountAdvice.class,
-                        MoveAlong.class,
-                        ClearingReload.class);
+                        MoveAlong.class);
         holds(
                 noClasses()
                         .that()

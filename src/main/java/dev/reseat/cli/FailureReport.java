@@ -1,7 +1,5 @@
 package dev.reseat.cli;
 
-import dev.reseat.reload.adviser.ClearingReload;
-import dev.reseat.session.Connection;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.snapshot.Assessment;
@@ -15,13 +13,12 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Adds to `status` the failed reloads that the history knows. The document also names the reload that would clear each.
-record FailureReport(Invocation call, ClusterOptions where, Connection on, Assessment now) {
+/// Adds to `status` the failed reloads that the history knows.
+record FailureReport(Output out, Assessment now) {
     /// Limits the notes. The document has all.
     private static final int LISTED = 20;
 
     void print() {
-        Output out = call.output();
         Namespace here = now.snapshot().namespace();
         ArrayNode listed = out.document().putArray("failedReloads");
 
@@ -29,8 +26,7 @@ record FailureReport(Invocation call, ClusterOptions where, Connection on, Asses
         for (boolean recent : List.of(true, false)) {
             byMount(recent ? now.failures().standing() : now.failures().old())
                     .forEach((mount, failures) -> {
-                        ShellCommand command = command(ClearingReload.of(now, failures));
-                        failures.forEach(f -> describe(listed.addObject(), f, recent, command));
+                        failures.forEach(f -> describe(listed.addObject(), f, recent));
                         if (!recent || !mount.namespace().equals(here)) {
                             String caveat =
                                     recent
@@ -51,21 +47,7 @@ record FailureReport(Invocation call, ClusterOptions where, Connection on, Asses
                                 FailedReload::mount, TreeMap::new, Collectors.toList()));
     }
 
-    private ShellCommand command(ClearingReload reload) {
-        ShellCommand command = call.command("reload");
-        reload.retried()
-                .ifPresentOrElse(
-                        run -> command.option("--retry", RunText.id(run)),
-                        () -> command.option("--mount", reload.mount().path()));
-        reload.nodes().forEach(node -> command.option("--node", node));
-        Namespace namespace = reload.mount().namespace();
-        where.repeatIn(
-                command, namespace.equals(now.snapshot().namespace()) ? on : on.in(namespace));
-        return command;
-    }
-
-    private static void describe(
-            ObjectNode to, FailedReload failure, boolean recent, ShellCommand command) {
+    private static void describe(ObjectNode to, FailedReload failure, boolean recent) {
         to.put("namespace", failure.mount().namespace().path())
                 .put("path", failure.mount().path().value())
                 .put("connection", failure.connection())
@@ -74,8 +56,6 @@ record FailureReport(Invocation call, ClusterOptions where, Connection on, Asses
                 .put("time", failure.at().toString())
                 .put("run", failure.run())
                 .put("why", failure.errorForUser())
-                .put("recent", recent)
-                .put("command", command.text());
-        command.arguments().forEach(to.putArray("arguments")::add);
+                .put("recent", recent);
     }
 }

@@ -52,11 +52,8 @@ public final class PrintedSteps {
     /// Prints the failed reloads of `status`.
     public static int ofFailures(CommandEnvironment host, Session session) {
         Output output = new Output(host, true);
-        try (Invocation call = new Invocation(host, output, null)) {
-            new FailureReport(call, new ClusterOptions(), session.connection(), session.read())
-                    .print();
-            return output.end("reseat-status/1", ExitCode.DONE);
-        }
+        new FailureReport(output, session.read()).print();
+        return output.end("reseat-status/1", ExitCode.DONE);
     }
 
     /// Prints the steps after a run, for a session that a test has opened.

@@ -85,6 +85,19 @@ class ShownErrorTest {
                             .run(host -> PrintedSteps.ofFailures(host, rig.session()));
 
             assertEquals(EXITED, status.json().at("/failedReloads/0/why").asString());
+            assertEquals(
+                    List.of(
+                            "namespace",
+                            "path",
+                            "connection",
+                            "node",
+                            "version",
+                            "time",
+                            "run",
+                            "why",
+                            "recent"),
+                    List.copyOf(status.json().at("/failedReloads/0").propertyNames()),
+                    "only next has commands");
         }
     }
 

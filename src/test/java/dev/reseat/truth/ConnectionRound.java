@@ -196,7 +196,7 @@ final class ConnectionRound {
         if (down.isEmpty()) {
             cure("the job without the cause", job());
         }
-        for (List<String> command : status.clearing()) {
+        for (List<String> command : status.repairs()) {
             cure("clearing", Stream.concat(command.stream(), Stream.of("--yes")).toList());
         }
     }

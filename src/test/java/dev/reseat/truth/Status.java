@@ -42,9 +42,13 @@ record Status(Result result) {
         return all("failedReloads").map(f -> f.path("connection").asString()).toList();
     }
 
-    /// Returns the arguments of the commands that it names for clearing the failures.
-    List<List<String>> clearing() {
-        return all("failedReloads").map(Status::arguments).distinct().toList();
+    /// Returns the arguments of the repairs that it offers.
+    List<List<String>> repairs() {
+        return all("next")
+                .filter(n -> List.of("HEAL", "RETRY").contains(n.path("kind").asString()))
+                .map(Status::arguments)
+                .distinct()
+                .toList();
     }
 
     static List<String> arguments(JsonNode command) {

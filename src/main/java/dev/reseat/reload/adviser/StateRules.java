@@ -14,9 +14,11 @@ import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.NextStart;
+import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.SharedFiles;
 import dev.reseat.vault.traits.ServerTraits.Standbys;
 import java.util.ArrayList;
@@ -181,14 +183,32 @@ final class StateRules {
                 switch (mount.state()) {
                     case MountState.Down down when !down.everywhere() -> down.nodes();
                     case MountState.Differs differs -> differs.nodes();
-                    case MountState.LastReloadFailed _ ->
-                            ClearingReload.nodes(s.now(), s.now().failuresOf(mount.location()));
+                    case MountState.LastReloadFailed _ -> failedNodes(mount, s.now());
                     default -> List.of();
                 };
         return s.nodes().stream()
                 .filter(n -> names.contains(n.name()))
                 .map(PlannedNode::of)
                 .toList();
+    }
+
+    private static List<String> failedNodes(Assessed mount, Assessment now) {
+        ClusterSnapshot snapshot = now.snapshot();
+        List<FailedReload> failures = now.failuresOf(mount.location());
+        List<String> names =
+                failures.stream()
+                        .filter(f -> f.node().alone())
+                        .flatMap(f -> f.node().in(snapshot).stream())
+                        .map(Node::name)
+                        .distinct()
+                        .toList();
+        boolean everywhere =
+                failures.stream().noneMatch(FailedReload::hiddenByGlobal)
+                        && names.size() == snapshot.nodes().known().orElse(List.of()).size();
+        return !snapshot.traits().offersNodeByNode()
+                        || (everywhere && snapshot.traits().offersGlobal())
+                ? List.of()
+                : names;
     }
 
     /// Returns true if a mount's version has left the catalog, or is down on all nodes and deserves no further reload.
