@@ -444,6 +444,11 @@ class EveryRunOnScreenTest {
             moment = "after a mend and Check again";
             played.mend();
             checkAgain(played, true);
+            // Only a check that finds more than the verdict has named could change the top of the
+            // report.
+            moment = "after a breakdown and Check again";
+            played.breakDown();
+            checkAgain(played, false);
         }
 
         /// A check keeps what page and report say of the run's end, and its headline claims only what it has asked.

@@ -112,6 +112,11 @@ record PlayedRun(
         Stream.of("bao-0", "bao-1", "bao-2").forEach(cluster::bringBack);
     }
 
+    /// Takes every external mount down on each node.
+    void breakDown() {
+        cluster.loseOldProgram("bao-0", "bao-1", "bao-2");
+    }
+
     /// @param request the one that the outcome befalls, from 1
     static PlayedRun of(ServerTraits traits, Target target, Outcome outcome, int request)
             throws Exception {
