@@ -46,6 +46,7 @@ record MountFacts(
         AdvisedSteps advice,
         Optional<String> upgrade,
         boolean first,
+        boolean limitedToken,
         ServerTraits traits)
         implements DetailsContent {
     static MountFacts of(
@@ -74,6 +75,7 @@ record MountFacts(
                 AdvisedSteps.of(advice, assessment, List.of(assessed)),
                 Reasoning.upgrade(assessment, assessed, words),
                 assessed.down() || assessment.down() == 0,
+                assessment.snapshot().limitedToken(),
                 assessment.snapshot().traits());
     }
 

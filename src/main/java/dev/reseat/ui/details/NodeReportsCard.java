@@ -63,7 +63,10 @@ final class NodeReportsCard {
         if (all.isEmpty()) {
             return card;
         }
-        boolean waits = !asking && all.stream().anyMatch(w -> w.said() instanceof Said.Awaited);
+        boolean waits =
+                mount.limitedToken()
+                        && !asking
+                        && all.stream().anyMatch(w -> w.said() instanceof Said.Awaited);
         return card.with(TextLine.muted(waits ? Messages.text("details.nodes.counted") : ""))
                 .with(
                         Action.link(

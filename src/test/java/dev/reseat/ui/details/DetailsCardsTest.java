@@ -15,6 +15,7 @@ import dev.reseat.fakes.TroubledCluster;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
 import dev.reseat.ui.state.DetailsTarget;
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.MountReading;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.SealStatus;
@@ -35,6 +36,7 @@ import dev.reseat.vault.snapshot.FailedReloads;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeReport;
 import dev.reseat.vault.snapshot.NodeReports;
+import dev.reseat.vault.snapshot.TokenFacts;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -162,6 +164,28 @@ class DetailsCardsTest extends DetailsSetup {
         assertEquals(
                 List.of("details-why", "details-nodes", "details-facts"),
                 cards.stream().map(Card::id).toList());
+    }
+
+    @Test
+    void onlyATokenWithLimitedUsesHearsOfItsLastRequests() {
+        NodeReports awaited =
+                new NodeReports(
+                        SampleNodes.all().stream()
+                                .map(n -> new NodeReport(n, new NodeReport.Said.Awaited()))
+                                .toList());
+        ClusterSnapshot limited =
+                SampleCluster.full()
+                        .withToken(
+                                new Part.Known<>(
+                                        new TokenFacts(
+                                                "alex", List.of("p"), null, 7, Namespace.ROOT, ""),
+                                        SampleCluster.READ));
+
+        assertTrue(
+                card(cards(limited, CORP_CI, awaited), "details-nodes").contains("last requests"));
+        assertFalse(
+                card(cards(SampleCluster.full(), CORP_CI, awaited), "details-nodes")
+                        .contains("last requests"));
     }
 
     @Test
