@@ -30,6 +30,7 @@ final class Output {
     private int drawn;
 
     private Supplier<String> lastLine = () -> "";
+    private String lastPrinted = "";
 
     /// The exit code, once the command has ended.
     private OptionalInt ended = OptionalInt.empty();
@@ -171,6 +172,7 @@ final class Output {
         if (ended.isPresent()) {
             return;
         }
+        lastPrinted = line;
         if (toError) {
             environment.err(line);
         } else {
@@ -186,7 +188,11 @@ final class Output {
     /// Prints why a command ends, and its document.
     synchronized int fail(CommandFailure failure) {
         lastLine = () -> "";
-        print(erased() + painted(Tone.PLAIN, failure.why()), true);
+        String why = painted(Tone.PLAIN, failure.why());
+        // A note can have the same cause, such as a history that can't be read.
+        if (!lastPrinted.equals(why)) {
+            print(erased() + why, true);
+        }
         document.put("code", failure.code()).put("why", failure.why());
         return end("reseat-refusal/1", failure.exitCode());
     }

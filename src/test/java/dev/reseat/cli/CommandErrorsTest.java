@@ -244,6 +244,20 @@ class CommandErrorsTest {
     }
 
     @Test
+    void aDamagedHistoryIsNamedOnce() throws IOException {
+        Files.writeString(folder.resolve("journal.db"), "no database ".repeat(100));
+
+        for (String command : List.of("history", "history 3f2a")) {
+            CommandUser.Result result = new CommandUser(folder).json(command).refused(1, "FILE");
+
+            assertEquals(
+                    1,
+                    result.err().lines().filter(line -> line.contains("journal.db")).count(),
+                    result::err);
+        }
+    }
+
+    @Test
     void aFolderThatTakesNoHistoryRefusesAChangeAndNamesData() throws IOException {
         Path file = Files.createFile(folder.resolve("file"));
         try (PracticeCluster cluster = CommandUser.oneNode("one", List.of("a/"))) {
