@@ -85,6 +85,12 @@ public record ReloadChoice(
                 target, scope, pace, nodes, version, byBatch, pinning, earlier, forSilence);
     }
 
+    /// Returns a copy that only reloads.
+    public ReloadChoice withoutVersion() {
+        return new ReloadChoice(
+                target, scope, pace, nodes, null, false, pinning, earlier, globalForSilence);
+    }
+
     /// Returns true if the plan sets versions or pins before it reloads.
     public boolean changesVersions() {
         return version != null || pinning != Pinning.KEEP;

@@ -8,6 +8,7 @@ import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
+import dev.reseat.reload.Step;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.PendingVersions;
@@ -129,7 +130,11 @@ public record RunSeries(List<ReloadRun> runs) {
                         && !choice.goesBack()
                         && (current().stream().noneMatch(r -> setsTheSame(r, next))
                                 || startsFromAnotherVersion(next));
-        return !otherMove && (AttentionNeeded.after(last()) || !last().finished() || leftWork());
+        return !otherMove && !isSettled();
+    }
+
+    private boolean isSettled() {
+        return !AttentionNeeded.after(last()) && last().finished() && !leftWork();
     }
 
     /// Returns true if somebody else has brought a moved mount to a third version. The way back then leads to that one.
@@ -211,7 +216,23 @@ public record RunSeries(List<ReloadRun> runs) {
             return last().plan().connections().stream()
                     .anyMatch(c -> c.plugin().equals(move.plugin()));
         }
-        return later.plan().mounts().stream().map(PlannedMount::path).anyMatch(paths()::contains);
+        return later.plan().mounts().stream().map(PlannedMount::path).anyMatch(paths()::contains)
+                && !(isGoodRestart(later) && isSettled());
+    }
+
+    /// Such a run has no way back of its own, so the move before it keeps that.
+    private static boolean isGoodRestart(ReloadRun run) {
+        ReloadPlan plan = run.plan();
+        return !AttentionNeeded.after(run)
+                && plan.steps().stream().noneMatch(Step.SetVersion.class::isInstance)
+                && plan.mounts().stream()
+                        .allMatch(m ->
+                                m.ran()
+                                        .map(PluginBuild::version)
+                                        .equals(
+                                                Optional.of(
+                                                        ReloadPlan.starts(plan.choice(), m)
+                                                                .version())));
     }
 
     public ReloadRun last() {

@@ -2,7 +2,6 @@ package dev.reseat.reload.plan;
 
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
-import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.RiskKind;
 import dev.reseat.text.Plurals;
@@ -11,14 +10,11 @@ import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.plugins.Versions;
 import dev.reseat.vault.snapshot.Assessment;
-import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
-import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.OtherTables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Rules for mounts that are set to `latest`, and so start the highest version in the catalog.
 public final class LatestMounts {
@@ -98,31 +94,6 @@ public final class LatestMounts {
             unread.addAll(snapshot.unreadElsewhere(type));
         }
         return unread;
-    }
-
-    /// Drops the version from a choice if all its mounts reach it through `latest`, so that their setting stays.
-    static ReloadChoice keeping(ReloadChoice choice, List<Assessed> chosen) {
-        boolean follow =
-                !chosen.isEmpty()
-                        && chosen.stream().allMatch(a -> followsLatestTo(a, choice.version()));
-        return follow
-                ? new ReloadChoice(
-                        choice.target(),
-                        choice.scope(),
-                        choice.pace(),
-                        choice.nodes(),
-                        null,
-                        false,
-                        choice.pinning(),
-                        choice.earlier(),
-                        choice.globalForSilence())
-                : choice;
-    }
-
-    private static boolean followsLatestTo(Assessed mount, @Nullable String version) {
-        return mount.mount().followsLatest()
-                && mount.next() instanceof NextStart.Row(var row, _)
-                && row.build().version().equals(version);
     }
 
     /// Warns of mounts that a plan sets to a fixed version.

@@ -87,7 +87,7 @@ public final class Planner {
                     chosen.stream().filter(a -> a.mount().path().type() == named.type()).toList();
             return plan(assessment, listing(wanted, own), connection);
         }
-        ReloadChoice choice = LatestMounts.keeping(wanted, chosen);
+        ReloadChoice choice = withoutNeedlessVersion(wanted, chosen);
         List<PlannedMount> mounts = new ArrayList<>();
         List<PlannedNode> nodes =
                 new ArrayList<>(ExpectedNodes.of(snapshot, choice, connection.entry()));
@@ -374,5 +374,35 @@ public final class Planner {
         return reached && choice.target() instanceof ReloadTarget.OfMounts
                 ? moves.sentence(mount.location())
                 : Optional.empty();
+    }
+
+    /// Drops the version from a choice that moves nothing. Its mounts reach that version through `latest`, or only restart with it.
+    private static ReloadChoice withoutNeedlessVersion(ReloadChoice choice, List<Assessed> chosen) {
+        String version = choice.version();
+        if (version == null || chosen.isEmpty()) {
+            return choice;
+        }
+        boolean follow =
+                chosen.stream().allMatch(a -> a.mount().followsLatest() && starts(a, version));
+        boolean restart =
+                choice.earlier().isEmpty()
+                        && choice.pinning() == ReloadChoice.Pinning.KEEP
+                        && chosen.stream()
+                                .allMatch(a -> starts(a, version) && runsWell(a, version));
+        return follow || restart ? choice.withoutVersion() : choice;
+    }
+
+    private static boolean starts(Assessed mount, String version) {
+        return mount.next() instanceof NextStart.Row(var row, _)
+                && row.build().version().equals(version);
+    }
+
+    /// A version that was registered again with another binary needs a reload, but no move.
+    private static boolean runsWell(Assessed mount, String version) {
+        PluginBuild running = mount.mount().running();
+        return running != null
+                && running.version().equals(version)
+                && (mount.state() instanceof MountState.InOrder
+                        || mount.state() instanceof MountState.NeedsReload);
     }
 }
