@@ -106,7 +106,7 @@ public record VersionForm(
     }
 
     /// Names the first line that is no variable by its number, because its text can be a secret.
-    private Optional<String> variablesProblem() {
+    public Optional<String> variablesProblem() {
         List<String> all = variables.lines().toList();
         for (int i = 0; i < all.size(); i++) {
             if (!all.get(i).isBlank() && !VARIABLE.matcher(all.get(i)).matches()) {

@@ -241,7 +241,7 @@ class ReleaseDialogTest {
             TextArea variables = (TextArea) window.laidOut().lookup("#version-variables");
 
             variables.setText("REGION=eu\n\nhunter2");
-            String said = window.laidOut().lookup("#version-problem").getAccessibleText();
+            String said = window.laidOut().lookup("#version-variable-problem").getAccessibleText();
             assertTrue(said.contains("Line 3") && !said.contains("hunter2"), said);
             assertTrue(window.laidOut().lookup("#version-register").isDisabled());
 

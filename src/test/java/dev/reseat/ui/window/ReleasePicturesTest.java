@@ -13,6 +13,7 @@ import dev.reseat.ui.window.fixtures.SampleWindow;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javafx.scene.control.TextArea;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -26,6 +27,11 @@ class ReleasePicturesTest {
     private Consumer<SampleWindow> choose(Item item) {
         Path file = item.in(folder);
         return w -> ReleaseDialogTest.answer(ReleaseDialogTest.dialog(w), "#version-choose", file);
+    }
+
+    private static void badVariable(SampleWindow window) {
+        window.press("#version-more");
+        ((TextArea) window.laidOut().lookup("#version-variables")).setText("REGION=eu\nPROXY");
     }
 
     @TestFactory
@@ -45,6 +51,10 @@ class ReleasePicturesTest {
                 picture("release-archive", choose(good), "Linux, amd64", "Register v1.2.0"),
                 picture("release-inherited", ReleaseDialogTest::inheriting, "Taken over from"),
                 small("release-archive-small", choose(good), "The archive matches"),
+                small(
+                        "release-bad-variable",
+                        choose(good).andThen(ReleasePicturesTest::badVariable),
+                        "Line 2"),
                 small("release-changed", choose(changed), "doesn’t match its sum"),
                 small("release-several", choose(file("all.zip", both)), "There are 2 programs"),
                 picture(

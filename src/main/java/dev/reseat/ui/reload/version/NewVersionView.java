@@ -91,7 +91,7 @@ public final class NewVersionView extends Overlay {
     private final CardStack cards = new CardStack("reload-part", this::requestFocus);
 
     /// Stays in view with the box that it explains, while the form scrolls.
-    private final CardStack sameVersion = new CardStack("reload-part", this::requestFocus);
+    private final CardStack aboutVariables = new CardStack("reload-part", this::requestFocus);
 
     public NewVersionView(NewVersionModel model) {
         super("new-version", model::close);
@@ -136,7 +136,7 @@ public final class NewVersionView extends Overlay {
                         place,
                         body,
                         below,
-                        sameVersion,
+                        aboutVariables,
                         erase,
                         name,
                         PanelWidgets.row(
@@ -163,7 +163,7 @@ public final class NewVersionView extends Overlay {
         version.textProperty().subscribe(this::followVersion);
         model.release().stateProperty().addListener((_, _, now) -> showRelease(now));
         erase.setId("version-erase");
-        sameVersion.setMinHeight(USE_PREF_SIZE);
+        aboutVariables.setMinHeight(USE_PREF_SIZE);
         erase.selectedProperty().bindBidirectional(model.erasesProperty());
         model.erasesProperty().subscribe(() -> showState());
         // The consent is for the variables that the user has seen named.
@@ -244,7 +244,7 @@ public final class NewVersionView extends Overlay {
             shipped.show(List.of());
             cards.show(List.of());
             below.follow(List.of(), false);
-            sameVersion.show(List.of());
+            aboutVariables.show(List.of());
             close();
             return;
         }
@@ -414,7 +414,7 @@ public final class NewVersionView extends Overlay {
         // In a low window, the card needs the room.
         Visibility.show(about, !shipped.isVisible() || way.declared() || model.simulated());
         List<Card> all = new ArrayList<>(mistakes(form, step));
-        showSameVersion(form, plan);
+        showVariables(form, plan);
         Card steps = new StepsCard(model.steps(form), !way.declared()).card();
         // A warning about a block comes before the block. A plan is about the last step.
         all.addAll(way.declared() ? showDeclaration(form) : List.of());
@@ -457,8 +457,8 @@ public final class NewVersionView extends Overlay {
         return plan.filter(_ -> !keeps).map(p -> PlanCards.all(p, saidAbove(p))).orElse(List.of());
     }
 
-    /// Says that nothing is sent, or which variables would be lost, and offers to go on without them.
-    private void showSameVersion(VersionForm form, Optional<ReloadPlan> plan) {
+    /// Says that nothing is sent, or which variables would be lost or are mistyped. Offers to go on without the lost ones.
+    private void showVariables(VersionForm form, Optional<ReloadPlan> plan) {
         List<Card> said = new ArrayList<>();
         if (keepsEntry(plan)) {
             said.add(unchanged(plan.orElseThrow()));
@@ -468,10 +468,15 @@ public final class NewVersionView extends Overlay {
                     Card.framed("version-dropped", Tone.DANGER, "")
                             .with(new TextLine(TextLine.Mark.BAD, dropped.text())));
         }
-        sameVersion.show(said);
+        Visibility.show(erase, !said.isEmpty() || erase.isSelected());
+        form.variablesProblem()
+                .ifPresent(why ->
+                        said.add(
+                                Card.section("version-variable-problem", "")
+                                        .with(new TextLine(TextLine.Mark.WARNING, why))));
+        aboutVariables.show(said);
         boolean overwrites = model.rules().filter(r -> r.overwrites(form)).isPresent();
         erase.setText(Messages.text(overwrites ? "version.erase" : "version.without"));
-        Visibility.show(erase, !said.isEmpty() || erase.isSelected());
     }
 
     private static boolean keepsEntry(Optional<ReloadPlan> plan) {
@@ -542,7 +547,7 @@ public final class NewVersionView extends Overlay {
         List<Card> all = new ArrayList<>(failure(step).stream().toList());
         boolean begun = !(form.version() + form.sha256() + form.command()).isBlank();
         model.problem(form)
-                .filter(_ -> begun)
+                .filter(why -> begun && !form.variablesProblem().equals(Optional.of(why)))
                 .ifPresent(why ->
                         all.add(Card.section("version-problem", "").with(TextLine.muted(why))));
         return all;
