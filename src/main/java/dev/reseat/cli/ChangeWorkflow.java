@@ -13,7 +13,7 @@ import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.memory.NextStep;
 import dev.reseat.reload.plan.PluginChange;
-import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
+import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
 import dev.reseat.reload.state.EventText;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
@@ -244,7 +244,8 @@ final class ChangeWorkflow {
     private Reviewed review(ReloadChoice choice) throws CommandFailure {
         ReloadPlan plan = session.plan(choice);
         PlanText.print(plan, options.dryRun, out);
-        boolean causeStays = plan.fails() && session.trials(plan).stream().anyMatch(Trial::fails);
+        boolean causeStays =
+                plan.fails() && session.findings(plan).stream().anyMatch(Finding::fails);
         if (causeStays && !options.accepted.contains(Check.Code.FAILS_ON_NODE.name())) {
             printAdvice(plan);
         }

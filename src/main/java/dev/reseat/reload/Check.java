@@ -133,7 +133,7 @@ public record Check(
         /// The same may happen, but Reseat can't see the mount on the standbys.
         WRITES_MAY_CRASH,
 
-        // Trials of a new version
+        // Starts of a new version
         STARTS_ON_NODES,
         /// Nodes can't start a new version. The plan is sent only if the user overrides this.
         FAILS_ON_NODE,

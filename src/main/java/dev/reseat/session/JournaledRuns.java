@@ -19,11 +19,11 @@ import dev.reseat.reload.journal.TouchedItem;
 import dev.reseat.reload.memory.Ledger;
 import dev.reseat.reload.memory.RunSeries;
 import dev.reseat.reload.plan.PluginChange;
-import dev.reseat.reload.rehearsal.FirstTrial;
 import dev.reseat.reload.rehearsal.ProgramRow;
 import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.TemporaryMounts;
+import dev.reseat.reload.rehearsal.Trial;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.ReloadResults;
@@ -206,7 +206,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     }
 
     @Override
-    public RehearsalResult tryFirst(Connection on, ReloadPlan plan, FirstTrial trial) {
+    public RehearsalResult tryFirst(Connection on, ReloadPlan plan, Trial trial) {
         if (!awaitRehearsal()) {
             return new RehearsalResult(
                     List.of(),

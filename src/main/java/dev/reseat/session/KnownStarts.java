@@ -5,8 +5,8 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.StartEvidence;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
-import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
-import dev.reseat.reload.rehearsal.TrialText;
+import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
+import dev.reseat.reload.rehearsal.StartText;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.FailedReloads;
@@ -41,7 +41,7 @@ final class KnownStarts {
     synchronized boolean outdated(ReloadPlan plan, Assessment now) {
         return !rehearsing()
                 && about(plan)
-                        .filter(a -> a.shown() == now || a.result().trials().isEmpty())
+                        .filter(a -> a.shown() == now || a.result().findings().isEmpty())
                         .isEmpty();
     }
 
@@ -72,24 +72,24 @@ final class KnownStarts {
     synchronized StartEvidence evidence(ReloadPlan plan, FailedReloads failures) {
         List<PluginChange> started = PluginChange.startedBy(plan);
         Map<ProcessKey, List<PlannedNode>> lacking = new HashMap<>();
-        for (Trial trial : about(plan).map(a -> a.result().trials()).orElse(List.of())) {
-            PluginChange build = trial.change();
-            if (trial.outcome() instanceof RehearsalResult.Missing && !build.isIn(started)) {
+        for (Finding finding : about(plan).map(a -> a.result().findings()).orElse(List.of())) {
+            PluginChange build = finding.change();
+            if (finding.outcome() instanceof RehearsalResult.Missing && !build.isIn(started)) {
                 lacking.computeIfAbsent(
                                 new ProcessKey(build.type(), build.plugin(), build.to().version()),
                                 _ -> new ArrayList<>())
-                        .add(trial.node());
+                        .add(finding.node());
             }
         }
-        return TrialText.evidence(plan, trials(plan, failures)).with(lacking);
+        return StartText.evidence(plan, findings(plan, failures)).with(lacking);
     }
 
     /// Counts a good start as untried if that version has failed on the node since.
-    synchronized List<Trial> trials(ReloadPlan plan, FailedReloads failures) {
-        return withoutRefuted(trials(plan), failures);
+    synchronized List<Finding> findings(ReloadPlan plan, FailedReloads failures) {
+        return withoutRefuted(findings(plan), failures);
     }
 
-    private List<Trial> withoutRefuted(List<Trial> trials, FailedReloads failures) {
+    private List<Finding> withoutRefuted(List<Finding> findings, FailedReloads failures) {
         List<FailedReload> since =
                 Stream.of(failures.standing(), failures.old(), failures.past())
                         .flatMap(List::stream)
@@ -97,21 +97,21 @@ final class KnownStarts {
                                 f.sign() != FailedReload.Sign.UNANSWERED
                                         && f.at().isAfter(rehearsedAt))
                         .toList();
-        return trials.stream()
+        return findings.stream()
                 .map(t -> since.stream().anyMatch(f -> refutes(f, t)) ? untried(t) : t)
                 .toList();
     }
 
-    private static boolean refutes(FailedReload failure, Trial trial) {
-        return trial.outcome() instanceof RehearsalResult.Starts
-                && failure.mount().path().type() == trial.change().type()
-                && failure.plugin().equals(trial.change().plugin())
-                && failure.tried(trial.change().to())
-                && failure.node().is(trial.node().name(), trial.node().asked());
+    private static boolean refutes(FailedReload failure, Finding finding) {
+        return finding.outcome() instanceof RehearsalResult.Starts
+                && failure.mount().path().type() == finding.change().type()
+                && failure.plugin().equals(finding.change().plugin())
+                && failure.tried(finding.change().to())
+                && failure.node().is(finding.node().name(), finding.node().asked());
     }
 
-    private List<Trial> trials(ReloadPlan plan) {
-        return TrialText.known(
+    private List<Finding> findings(ReloadPlan plan) {
+        return StartText.known(
                 plan,
                 rehearsed
                         .filter(r -> r.countsFor(plan))
@@ -123,16 +123,16 @@ final class KnownStarts {
     /// Counts a build as untried where its failure has ended.
     private RehearsalResult withoutEnded(RehearsalResult result) {
         return new RehearsalResult(
-                result.trials().stream().map(t -> ended(t) ? untried(t) : t).toList(),
+                result.findings().stream().map(t -> ended(t) ? untried(t) : t).toList(),
                 result.left());
     }
 
-    private boolean ended(Trial trial) {
-        return later.filter(starts -> starts.ended(trial)).isPresent();
+    private boolean ended(Finding finding) {
+        return later.filter(starts -> starts.ended(finding)).isPresent();
     }
 
-    private static Trial untried(Trial trial) {
-        return new Trial(trial.change(), trial.node(), new RehearsalResult.Awaited());
+    private static Finding untried(Finding finding) {
+        return new Finding(finding.change(), finding.node(), new RehearsalResult.Awaited());
     }
 
     /// Returns the starts since the newest rehearsal. Empty until one has ended.
@@ -152,9 +152,9 @@ final class KnownStarts {
         PluginChange first =
                 new PluginChange(change.type(), change.plugin(), change.from(), change.from());
         return rehearsed.filter(r -> r.countsFor(plan)).stream()
-                .flatMap(r -> r.result().trials().stream())
+                .flatMap(r -> r.result().findings().stream())
                 .filter(t -> t.fails() && !ended(t) && t.change().startsAs(first))
-                .map(Trial::node)
+                .map(Finding::node)
                 .toList();
     }
 
@@ -164,16 +164,17 @@ final class KnownStarts {
 
     /// Notes that a rehearsal begins. It reads the rows itself, so older answers no longer count.
     ///
-    /// @return the earlier trials that still count for this plan; empty if another rehearsal still runs
-    synchronized Optional<List<Trial>> begin(ReloadPlan plan, FailedReloads failures, Instant now) {
+    /// @return the earlier findings that still count for this plan; empty if another rehearsal still runs
+    synchronized Optional<List<Finding>> begin(
+            ReloadPlan plan, FailedReloads failures, Instant now) {
         if (rehearsing()) {
             return Optional.empty();
         }
-        List<Trial> before =
+        List<Finding> before =
                 rehearsed
                         .filter(r -> r.countsFor(plan))
-                        .map(r -> r.result().trials().stream().filter(t -> !ended(t)).toList())
-                        .map(trials -> withoutRefuted(trials, failures))
+                        .map(r -> r.result().findings().stream().filter(t -> !ended(t)).toList())
+                        .map(findings -> withoutRefuted(findings, failures))
                         .orElse(List.of());
         asked = Optional.empty();
         rehearsed = Optional.of(RehearsedVersions.begun(plan));

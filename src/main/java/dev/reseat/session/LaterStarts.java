@@ -5,7 +5,7 @@ import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.journal.TouchedItem;
 import dev.reseat.reload.plan.PluginChange;
-import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
+import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.StartResults;
 import dev.reseat.vault.address.Site;
@@ -34,10 +34,10 @@ import java.util.stream.Collectors;
 final class LaterStarts {
     private final Site site;
     private final Instant rehearsed;
-    private final List<Trial> failed;
+    private final List<Finding> failed;
     private final Map<Plugin, List<Plugin>> sharedFiles;
-    private final Set<Trial> ended = ConcurrentHashMap.newKeySet();
-    private final Map<Trial, NoProcess> noProcess = new HashMap<>();
+    private final Set<Finding> ended = ConcurrentHashMap.newKeySet();
+    private final Map<Finding, NoProcess> noProcess = new HashMap<>();
     private final Set<RunId> searched = new HashSet<>();
 
     /// The first reading in which a node had no process of the build.
@@ -47,17 +47,17 @@ final class LaterStarts {
 
     /// @param rehearsed the end of the rehearsal
     /// @param shown the newest snapshot at that time
-    LaterStarts(List<Trial> trials, Site site, Instant rehearsed, ClusterSnapshot shown) {
+    LaterStarts(List<Finding> findings, Site site, Instant rehearsed, ClusterSnapshot shown) {
         this.site = site;
         this.rehearsed = rehearsed;
-        this.failed = trials.stream().filter(Trial::blamesFile).toList();
+        this.failed = findings.stream().filter(Finding::blamesFile).toList();
         this.sharedFiles = shown.catalog().known().map(Catalog::sharedFiles).orElse(Map.of());
-        failed.forEach(trial -> see(trial, shown, rehearsed));
+        failed.forEach(finding -> see(finding, shown, rehearsed));
     }
 
     /// Doesn't wait for an update, because the FX thread asks.
-    boolean ended(Trial trial) {
-        return ended.contains(trial);
+    boolean ended(Finding finding) {
+        return ended.contains(finding);
     }
 
     /// Looks for starts in a snapshot and in the history. Blocks.
@@ -66,36 +66,36 @@ final class LaterStarts {
             return;
         }
         if (now.begunAt().isAfter(rehearsed)) {
-            failed.forEach(trial -> see(trial, now, now.begunAt()));
+            failed.forEach(finding -> see(finding, now, now.begunAt()));
         }
-        for (PluginChange build : failed.stream().map(Trial::change).distinct().toList()) {
+        for (PluginChange build : failed.stream().map(Finding::change).distinct().toList()) {
             runs.history().ifPresent(history -> search(history, on, build));
         }
     }
 
     /// A snapshot also shows the starts that Reseat hasn't made.
-    private void see(Trial trial, ClusterSnapshot now, Instant at) {
-        PluginBuild build = trial.change().to();
-        List<Row> rows = rows(trial, now);
-        NoProcess before = noProcess.get(trial);
+    private void see(Finding finding, ClusterSnapshot now, Instant at) {
+        PluginBuild build = finding.change().to();
+        List<Row> rows = rows(finding, now);
+        NoProcess before = noProcess.get(finding);
         if (before == null) {
             if (!rows.isEmpty() && rows.stream().noneMatch(row -> mayRun(row, build))) {
                 Set<MountLocation> mounts =
                         rows.stream().map(Row::mount).collect(Collectors.toSet());
-                noProcess.put(trial, new NoProcess(at, mounts));
+                noProcess.put(finding, new NoProcess(at, mounts));
             }
         } else if (at.isAfter(before.at())
                 && rows.stream()
                         .anyMatch(row ->
                                 before.mounts().contains(row.mount()) && serves(row, build))) {
-            ended.add(trial);
+            ended.add(finding);
         }
     }
 
-    /// Lists the plugin's mounts at the node of a trial. Empty unless that node has listed all of them itself.
-    private static List<Row> rows(Trial trial, ClusterSnapshot now) {
+    /// Lists the plugin's mounts at the node of a finding. Empty unless that node has listed all of them itself.
+    private static List<Row> rows(Finding finding, ClusterSnapshot now) {
         Node node =
-                new FailedReload.At(trial.node().name(), trial.node().asked(), true)
+                new FailedReload.At(finding.node().name(), finding.node().asked(), true)
                         .in(now)
                         .orElse(null);
         if (node == null
@@ -106,8 +106,8 @@ final class LaterStarts {
         }
         return now.external().rows().stream()
                 .filter(row -> row.node().equals(node.asked()))
-                .filter(row -> row.mount().path().type() == trial.change().type())
-                .filter(row -> row.plugin().equals(trial.change().plugin()))
+                .filter(row -> row.mount().path().type() == finding.change().type())
+                .filter(row -> row.plugin().equals(finding.change().plugin()))
                 .toList();
     }
 
@@ -145,33 +145,33 @@ final class LaterStarts {
 
     private void see(ReloadRun run, Instant begun) {
         for (FileStart start : StartResults.of(run)) {
-            for (Trial trial : failed) {
-                if (isAtPlaceOf(start, trial)
-                        && (started(trial, start, run, begun) || replaced(trial, start))) {
-                    ended.add(trial);
+            for (Finding finding : failed) {
+                if (isAtPlaceOf(start, finding)
+                        && (started(finding, start, run, begun) || replaced(finding, start))) {
+                    ended.add(finding);
                 }
             }
         }
     }
 
     /// Each node has its own files, also where only the active one runs plugins.
-    private static boolean isAtPlaceOf(FileStart start, Trial trial) {
-        return start.type() == trial.change().type()
-                && start.plugin().equals(trial.change().plugin())
-                && start.node().is(trial.node().name(), trial.node().asked());
+    private static boolean isAtPlaceOf(FileStart start, Finding finding) {
+        return start.type() == finding.change().type()
+                && start.plugin().equals(finding.change().plugin())
+                && start.node().is(finding.node().name(), finding.node().asked());
     }
 
-    private boolean started(Trial trial, FileStart start, ReloadRun run, Instant begun) {
-        NoProcess before = noProcess.get(trial);
+    private boolean started(Finding finding, FileStart start, ReloadRun run, Instant begun) {
+        NoProcess before = noProcess.get(finding);
         boolean nothingToJoin = before != null && before.at().isBefore(begun);
         return start.ran()
-                && start.build().equals(trial.change().to())
+                && start.build().equals(finding.change().to())
                 && (nothingToJoin || StartResults.rulesOutJoin(run, start));
     }
 
-    private boolean replaced(Trial trial, FileStart start) {
-        PluginChange change = trial.change();
-        return trial.failsOnSum()
+    private boolean replaced(Finding finding, FileStart start) {
+        PluginChange change = finding.change();
+        return finding.failsOnSum()
                 && !start.ran()
                 && start.build().equals(change.from())
                 && !change.from().sha256().equals(change.to().sha256())

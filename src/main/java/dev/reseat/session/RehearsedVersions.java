@@ -60,13 +60,13 @@ public record RehearsedVersions(Subject subject, RehearsalResult result, boolean
     /// Returns a check unless every node has shown whether the versions start. A node that fails is a risk of the next plan.
     public Optional<HistoryCheck> historyCheck() {
         List<String> nodes =
-                result.trials().stream()
+                result.findings().stream()
                         .filter(t -> !t.decided())
                         .map(t -> t.node().name())
                         .distinct()
                         .toList();
         String where = nodes.isEmpty() ? "any node" : Plurals.some(nodes);
-        return nodes.isEmpty() && !result.trials().isEmpty()
+        return nodes.isEmpty() && !result.findings().isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         new HistoryCheck(

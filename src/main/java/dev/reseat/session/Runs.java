@@ -9,8 +9,8 @@ import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.memory.Ledger;
 import dev.reseat.reload.memory.RunSeries;
 import dev.reseat.reload.plan.PluginChange;
-import dev.reseat.reload.rehearsal.FirstTrial;
 import dev.reseat.reload.rehearsal.RehearsalResult;
+import dev.reseat.reload.rehearsal.Trial;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.address.Site;
@@ -61,11 +61,11 @@ public interface Runs {
 
     /// Asks each node if it has the programs of these builds. Changes nothing there.
     ///
-    /// @return no trials if the token may not ask
+    /// @return no findings if the token may not ask
     RehearsalResult askNodes(Connection on, List<PlannedNode> nodes, List<PluginChange> builds);
 
     /// Tries one build before its plan changes anything.
-    RehearsalResult tryFirst(Connection on, ReloadPlan plan, FirstTrial trial);
+    RehearsalResult tryFirst(Connection on, ReloadPlan plan, Trial trial);
 
     /// Tries the plan's new plugin versions on every node, without touching its mounts.
     RehearsalResult rehearse(Connection on, ReloadPlan plan, Consumer<RehearsalResult> publish);

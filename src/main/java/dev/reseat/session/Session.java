@@ -30,11 +30,11 @@ import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.plan.RehearsalLimits;
 import dev.reseat.reload.plan.StrandedMounts;
 import dev.reseat.reload.plan.SuccessorChecks;
-import dev.reseat.reload.rehearsal.FirstTrial;
-import dev.reseat.reload.rehearsal.FirstTrialText;
 import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.reload.rehearsal.RehearsalResult;
-import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
+import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
+import dev.reseat.reload.rehearsal.Trial;
+import dev.reseat.reload.rehearsal.TrialText;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.Cluster;
@@ -491,8 +491,8 @@ public final class Session {
     }
 
     /// Returns on which nodes the versions of a plan are known to start or to fail.
-    public List<Trial> trials(ReloadPlan plan) {
-        return shared.starts().trials(plan, failures.known());
+    public List<Finding> findings(ReloadPlan plan) {
+        return shared.starts().findings(plan, failures.known());
     }
 
     /// Returns true if the plan has something to rehearse here, and the token may do it.
@@ -704,12 +704,12 @@ public final class Session {
     private List<Check> tryFirst(Approval approval, BooleanSupplier mayTry) {
         ReloadPlan plan = approval.plan();
         List<Check> found = new ArrayList<>();
-        for (FirstTrial trial : new TrialRule(newest().with(failures.known()), plan).trials()) {
+        for (Trial trial : new TrialRule(newest().with(failures.known()), plan).trials()) {
             if (approval.accepted().contains(Check.Code.FAILS_ON_NODE)) {
-                found.add(FirstTrialText.untried(trial, "you have accepted a failure"));
+                found.add(TrialText.untried(trial, "you have accepted a failure"));
             } else if (mayTry.getAsBoolean()) {
                 RehearsalResult result = shared.runs().tryFirst(connection, plan, trial);
-                found.addAll(FirstTrialText.result(trial, result, plan.traits()));
+                found.addAll(TrialText.result(trial, result, plan.traits()));
             }
         }
         return found;
@@ -761,7 +761,7 @@ public final class Session {
             return refusal;
         }
         KnownStarts starts = shared.starts();
-        Optional<List<Trial>> before =
+        Optional<List<Finding>> before =
                 starts.begin(plan, failures.known(), shared.clock().instant());
         if (before.isEmpty()) {
             return refusal(Refusal.Code.REHEARSAL_RUNS, "Wait for the rehearsal to finish.");
@@ -779,7 +779,7 @@ public final class Session {
             RehearsalResult kept = end.keeping(before.get());
             LaterStarts later =
                     new LaterStarts(
-                            kept.trials(),
+                            kept.findings(),
                             plan.origin().site(),
                             shared.clock().instant(),
                             newest().snapshot());
@@ -895,8 +895,8 @@ public final class Session {
 
             @Override
             public ProgramFiles files(ReloadRun after, ReloadPlan repair) {
-                List<Trial> trials = known(repair.choice()).trials(repair, failures.known());
-                return answers.files(after, repair, trials);
+                List<Finding> findings = known(repair.choice()).findings(repair, failures.known());
+                return answers.files(after, repair, findings);
             }
 
             private KnownStarts known(ReloadChoice choice) {

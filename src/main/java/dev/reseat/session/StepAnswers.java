@@ -3,7 +3,7 @@ package dev.reseat.session;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.adviser.ProgramFiles;
-import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
+import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
 import dev.reseat.reload.state.ReloadRun;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,10 +42,10 @@ final class StepAnswers {
     }
 
     /// Adds the newest answers about a repair to the earlier ones.
-    synchronized ProgramFiles files(ReloadRun after, ReloadPlan repair, List<Trial> trials) {
+    synchronized ProgramFiles files(ReloadRun after, ReloadPlan repair, List<Finding> findings) {
         return files.merge(
                 List.of(after.plan().id(), repair.nodes()),
-                ProgramFiles.of(repair, trials),
+                ProgramFiles.of(repair, findings),
                 ProgramFiles::then);
     }
 }

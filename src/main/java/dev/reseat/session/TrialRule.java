@@ -7,8 +7,8 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.plan.RehearsalLimits;
 import dev.reseat.reload.plan.WayBackChecks;
-import dev.reseat.reload.rehearsal.FirstTrial;
-import dev.reseat.reload.rehearsal.FirstTrialText;
+import dev.reseat.reload.rehearsal.Trial;
+import dev.reseat.reload.rehearsal.TrialText;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.MountLocation;
@@ -39,7 +39,7 @@ final class TrialRule {
     private final ClusterSnapshot snapshot;
     private final ReloadPlan plan;
     private final Map<Place, ExternalMounts.Row> rows = new HashMap<>();
-    private final List<FirstTrial> trials = new ArrayList<>();
+    private final List<Trial> trials = new ArrayList<>();
     private final List<Check> notes = new ArrayList<>();
 
     private record Place(NodeAddress node, MountLocation mount) {}
@@ -53,19 +53,19 @@ final class TrialRule {
         if (!plan.sendable() || plan.says(Check.Code.FAILS_ON_NODE) || rehearsed(plan)) {
             return;
         }
-        for (FirstTrial trial : wanted()) {
+        for (Trial trial : wanted()) {
             Optional<String> obstacle = obstacle(trial);
             if (obstacle.isPresent()) {
-                notes.add(FirstTrialText.untried(trial, obstacle.get()));
+                notes.add(TrialText.untried(trial, obstacle.get()));
             } else {
                 trials.add(trial);
-                notes.add(FirstTrialText.planned(trial));
+                notes.add(TrialText.planned(trial));
             }
         }
     }
 
     /// The trials that server and token allow.
-    List<FirstTrial> trials() {
+    List<Trial> trials() {
         return List.copyOf(trials);
     }
 
@@ -118,7 +118,7 @@ final class TrialRule {
     }
 
     /// Lists each build once.
-    private List<FirstTrial> wanted() {
+    private List<Trial> wanted() {
         boolean asks = standbysRunPlugins(snapshot);
         if (asks && !plan.traits().standbysCanCrash()) {
             return List.of();
@@ -132,7 +132,7 @@ final class TrialRule {
                 plan.nodes().stream()
                         .filter(node -> snapshot.external().answersItself(node.asked()))
                         .collect(Collectors.toSet());
-        Map<PluginChange, FirstTrial> byBuild = new LinkedHashMap<>();
+        Map<PluginChange, Trial> byBuild = new LinkedHashMap<>();
         for (PlannedMount mount : plan.mounts()) {
             Assessment.Assessed seen = now.mount(mount.path()).orElse(null);
             PluginBuild to = mount.expected().filter(build -> !build.builtin()).orElse(null);
@@ -144,7 +144,7 @@ final class TrialRule {
                 PluginBuild from = Objects.requireNonNullElse(mount.before(), to);
                 byBuild.merge(
                         new PluginChange(mount.path().type(), mount.plugin(), to, to),
-                        new FirstTrial(
+                        new Trial(
                                 new PluginChange(mount.path().type(), mount.plugin(), from, to),
                                 standbys,
                                 withOwnAnswer,
@@ -161,8 +161,8 @@ final class TrialRule {
                 || snapshot.active().map(mount::downAt).orElseGet(mount::down);
     }
 
-    private static FirstTrial joined(FirstTrial first, FirstTrial next) {
-        return new FirstTrial(
+    private static Trial joined(Trial first, Trial next) {
+        return new Trial(
                 first.change(),
                 Stream.concat(first.standbys().stream(), next.standbys().stream())
                         .distinct()
@@ -223,7 +223,7 @@ final class TrialRule {
     }
 
     /// Returns why a trial can't be made, as a clause.
-    private Optional<String> obstacle(FirstTrial trial) {
+    private Optional<String> obstacle(Trial trial) {
         if (plan.says(Check.Code.TOKEN_USES_LIMITED)) {
             return Optional.of("that would take your token’s uses");
         }
@@ -235,7 +235,7 @@ final class TrialRule {
         if (!trial.rehearses()) {
             if (!rights.mayAskStandby(change.type())) {
                 return Optional.of(
-                        "your token may not create and remove " + FirstTrialText.mountPath(trial));
+                        "your token may not create and remove " + TrialText.mountPath(trial));
             }
             return trial.standbys().stream().allMatch(node -> node.unseen() != null)
                     ? Optional.of("Reseat can’t ask the standbys from here")

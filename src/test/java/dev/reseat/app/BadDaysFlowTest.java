@@ -27,7 +27,7 @@ import dev.reseat.reload.memory.RunSeries;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.ProgramRow;
 import dev.reseat.reload.rehearsal.RehearsalResult;
-import dev.reseat.reload.rehearsal.TrialText;
+import dev.reseat.reload.rehearsal.StartText;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.Await;
@@ -104,7 +104,7 @@ class BadDaysFlowTest {
 
         assertEquals(
                 List.of("corp-sso v0.9.2 on bao-3"),
-                TrialText.evidence(plan, TrialText.known(plan, RehearsalResult.NONE, rows))
+                StartText.evidence(plan, StartText.known(plan, RehearsalResult.NONE, rows))
                         .missing());
     }
 
@@ -119,20 +119,20 @@ class BadDaysFlowTest {
         assertEquals(
                 List.of("bao-3"),
                 ProgramRow.ofAll(operator.cluster(), plan.nodes(), PluginChange.of(plan), threads)
-                        .trials()
+                        .findings()
                         .stream()
-                        .filter(RehearsalResult.Trial::fails)
+                        .filter(RehearsalResult.Finding::fails)
                         .map(t -> t.node().name())
                         .toList(),
                 "asking alone finds it too");
         assertEquals("", result.left());
-        assertEquals(5, result.trials().size());
-        for (RehearsalResult.Trial trial : result.trials()) {
-            boolean broken = trial.node().name().equals("bao-3");
+        assertEquals(5, result.findings().size());
+        for (RehearsalResult.Finding finding : result.findings()) {
+            boolean broken = finding.node().name().equals("bao-3");
             assertEquals(
-                    broken, trial.outcome() instanceof RehearsalResult.Missing, trial::toString);
+                    broken, finding.outcome() instanceof RehearsalResult.Missing, finding::toString);
             assertEquals(
-                    !broken, trial.outcome() instanceof RehearsalResult.Starts, trial::toString);
+                    !broken, finding.outcome() instanceof RehearsalResult.Starts, finding::toString);
         }
     }
 

@@ -13,9 +13,9 @@ import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.memory.Ledger;
 import dev.reseat.reload.memory.RunSeries;
 import dev.reseat.reload.plan.PluginChange;
-import dev.reseat.reload.rehearsal.FirstTrial;
 import dev.reseat.reload.rehearsal.ProgramRow;
 import dev.reseat.reload.rehearsal.RehearsalResult;
+import dev.reseat.reload.rehearsal.Trial;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.RulesVersion;
@@ -54,7 +54,7 @@ public final class FakeRuns implements Runs {
     private String notRecorded = "";
     private RehearsalResult rehearsal = RehearsalResult.NONE;
     private volatile RehearsalResult trialResult = RehearsalResult.NONE;
-    private final List<FirstTrial> tried = new CopyOnWriteArrayList<>();
+    private final List<Trial> tried = new CopyOnWriteArrayList<>();
     private int nodesAsked;
     private volatile Ledger memory = Ledger.of();
     private volatile List<ReloadRun> past = List.of();
@@ -232,7 +232,7 @@ public final class FakeRuns implements Runs {
     }
 
     @Override
-    public RehearsalResult tryFirst(Connection on, ReloadPlan plan, FirstTrial trial) {
+    public RehearsalResult tryFirst(Connection on, ReloadPlan plan, Trial trial) {
         tried.add(trial);
         return trialResult;
     }
@@ -244,7 +244,7 @@ public final class FakeRuns implements Runs {
     }
 
     /// The trials that were made before plans, in order.
-    public List<FirstTrial> tried() {
+    public List<Trial> tried() {
         return List.copyOf(tried);
     }
 

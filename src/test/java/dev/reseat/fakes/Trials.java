@@ -3,8 +3,8 @@ package dev.reseat.fakes;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
+import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
-import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
 import dev.reseat.vault.snapshot.Capabilities;
 import java.util.List;
 import java.util.Set;
@@ -22,15 +22,15 @@ public final class Trials {
 
     /// Creates the result for each node of a plan, by its index.
     public static RehearsalResult of(ReloadPlan plan, IntFunction<Outcome> outcomes) {
-        List<Trial> trials =
+        List<Finding> findings =
                 PluginChange.startedBy(plan).stream()
                         .flatMap(c ->
                                 IntStream.range(0, plan.nodes().size())
                                         .mapToObj(n ->
-                                                new Trial(
+                                                new Finding(
                                                         c, plan.nodes().get(n), outcomes.apply(n))))
                         .toList();
-        return new RehearsalResult(trials, "");
+        return new RehearsalResult(findings, "");
     }
 
     /// The rights of a token that may do everything.

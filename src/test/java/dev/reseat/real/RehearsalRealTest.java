@@ -84,7 +84,7 @@ class RehearsalRealTest {
             Capabilities rights = Operator.known(operator.read().rights());
             assertTrue(PluginChange.of(plan).stream().allMatch(c -> rights.mayRehearse(c.type())));
             RehearsalResult result = operator.rehearse(plan, kept);
-            result.trials().forEach(t -> outcomes.put(t.node().asked().value(), t.outcome()));
+            result.findings().forEach(t -> outcomes.put(t.node().asked().value(), t.outcome()));
             assertEquals("", result.left());
             assertEquals(List.of(), live.failures());
         }

@@ -102,7 +102,7 @@ abstract class ThroughPods {
                     Collections.nCopies(
                             pods.raft().product() == Product.VAULT ? 1 : 3,
                             new RehearsalResult.Starts()),
-                    rehearsed.trials().stream().map(RehearsalResult.Trial::outcome).toList());
+                    rehearsed.findings().stream().map(RehearsalResult.Finding::outcome).toList());
             assertEquals("", rehearsed.left());
             Await.until(
                     "only the first forwards run",

@@ -13,7 +13,7 @@ import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
-import dev.reseat.reload.rehearsal.TrialText;
+import dev.reseat.reload.rehearsal.StartText;
 import dev.reseat.servers.LabPlugins;
 import dev.reseat.servers.PluginFile;
 import dev.reseat.servers.RaftCluster;
@@ -51,11 +51,11 @@ class VaultRehearsalRealTest {
             ReloadPlan plan = operator.plan(Operator.mounts("rehearsed/"), ReloadScope.LOCAL);
             RehearsalResult result = operator.rehearse(plan, kept);
             assertEquals("", result.left());
-            assertEquals(1, result.trials().size());
-            assertInstanceOf(expected, result.trials().getFirst().outcome());
+            assertEquals(1, result.findings().size());
+            assertInstanceOf(expected, result.findings().getFirst().outcome());
             assertEquals(List.of(), kept.all());
             assertEquals(process, cluster.setUp().info("rehearsed").pid());
-            return TrialText.evidence(plan, TrialText.known(plan, result, RehearsalResult.NONE))
+            return StartText.evidence(plan, StartText.known(plan, result, RehearsalResult.NONE))
                     .checks()
                     .getFirst();
         }

@@ -93,7 +93,9 @@ class CauseAfterFailoverTest {
         PluginChange build = new PluginChange(PluginType.SECRET, "docs", Plans.NEW, Plans.NEW);
         runs.having(
                 new RehearsalResult(
-                        List.of(new RehearsalResult.Trial(build, run.nodes().getFirst(), outcome)),
+                        List.of(
+                                new RehearsalResult.Finding(
+                                        build, run.nodes().getFirst(), outcome)),
                         ""));
         return session.nextSteps(RunSeries.of(run), session.read());
     }

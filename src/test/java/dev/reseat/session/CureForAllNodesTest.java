@@ -16,7 +16,7 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.memory.NextStep;
 import dev.reseat.reload.rehearsal.RehearsalResult;
-import dev.reseat.reload.rehearsal.TrialText;
+import dev.reseat.reload.rehearsal.StartText;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.address.Tunnel;
@@ -173,7 +173,7 @@ class CureForAllNodesTest {
         RehearsalResult result =
                 Trials.of(plan, node -> new RehearsalResult.WouldFail(error.formatted(node)));
 
-        assertEquals(times, asks(TrialText.evidence(plan, result.trials()).checks()));
+        assertEquals(times, asks(StartText.evidence(plan, result.findings()).checks()));
     }
 
     @ParameterizedTest
@@ -185,7 +185,7 @@ class CureForAllNodesTest {
                                 + new Tunnel.Kubernetes("prod", "vault", "bao-0").hostOf("bao-0")
                                 + ":8200");
 
-        String cure = TrialText.explained(error, Example.BAO_2_7.product(), List.of("bao-0"), pod);
+        String cure = StartText.explained(error, Example.BAO_2_7.product(), List.of("bao-0"), pod);
 
         assertEquals(times, asks(cure), cure);
         assertEquals(times == 0, cure.contains("replace each pod"), cure);

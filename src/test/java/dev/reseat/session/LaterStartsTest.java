@@ -19,9 +19,9 @@ import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
+import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
 import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
-import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
 import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Answer;
@@ -88,8 +88,8 @@ class LaterStartsTest {
     private List<String> failing() {
         session.read();
         rig.pass(Duration.ofMinutes(1));
-        return session.trials(move).stream()
-                .filter(Trial::fails)
+        return session.findings(move).stream()
+                .filter(Finding::fails)
                 .map(t -> t.node().name())
                 .toList();
     }

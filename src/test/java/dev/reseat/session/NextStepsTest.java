@@ -135,7 +135,7 @@ class NextStepsTest {
         PluginChange build = new PluginChange(PluginType.SECRET, "docs", NEW, NEW);
         RehearsalResult row =
                 new RehearsalResult(
-                        List.of(new RehearsalResult.Trial(build, run.nodes().getLast(), outcome)),
+                        List.of(new RehearsalResult.Finding(build, run.nodes().getLast(), outcome)),
                         "");
         Session session =
                 Session.open(

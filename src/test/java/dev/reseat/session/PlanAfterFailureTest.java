@@ -232,7 +232,7 @@ class PlanAfterFailureTest {
         window.read();
 
         assertFalse(saysThatItStarts(window.plan(plan.choice())));
-        assertEquals(new RehearsalResult.Awaited(), window.trials(plan).getFirst().outcome());
+        assertEquals(new RehearsalResult.Awaited(), window.findings(plan).getFirst().outcome());
 
         rig.pass(Duration.ofMinutes(1));
         runs.rehearsing(new RehearsalResult(List.of(), "Nothing was tried."));

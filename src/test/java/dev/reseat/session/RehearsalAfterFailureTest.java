@@ -21,7 +21,7 @@ import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
-import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
+import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
 import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.snapshot.Node;
@@ -136,8 +136,8 @@ class RehearsalAfterFailureTest {
     @Test
     void aFailedRehearsalCountsUntilTheBuildRespondsThere() {
         ReloadPlan forward = rig.plan("crm/");
-        Trial failed =
-                new Trial(
+        Finding failed =
+                new Finding(
                         PluginChange.of(forward).getFirst(),
                         PlannedNode.of(STANDBY),
                         new WouldFail("exit 7"));

@@ -13,8 +13,8 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
+import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
-import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.PluginBuild;
@@ -33,10 +33,10 @@ class RehearsedVersionsTest {
                         "sso",
                         new PluginBuild("v1.0.0", "a"),
                         new PluginBuild("v2.0.0", "b"));
-        List<Trial> trials =
+        List<Finding> findings =
                 IntStream.range(0, outcomes.length)
                         .mapToObj(n ->
-                                new Trial(
+                                new Finding(
                                         change,
                                         new PlannedNode(
                                                 "bao-" + n,
@@ -47,7 +47,7 @@ class RehearsedVersionsTest {
                         .toList();
         RehearsedVersions.Subject subject =
                 new RehearsedVersions.Subject(List.of(change), "", "", Namespace.ROOT);
-        return new RehearsedVersions(subject, new RehearsalResult(trials, ""), false)
+        return new RehearsedVersions(subject, new RehearsalResult(findings, ""), false)
                 .historyCheck()
                 .map(HistoryCheck::text);
     }

@@ -3,8 +3,8 @@ package dev.reseat.reload.adviser;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
+import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
 import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
-import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,7 +15,7 @@ import java.util.Optional;
 public record ProgramFiles(boolean present, Optional<String> missed) {
     static final ProgramFiles UNKNOWN = new ProgramFiles(false, Optional.empty());
 
-    public static ProgramFiles of(ReloadPlan plan, List<Trial> found) {
+    public static ProgramFiles of(ReloadPlan plan, List<Finding> found) {
         // only the servers with this hazard tell of a missing file
         boolean present =
                 plan.traits().hazards().failureRestartsNode()
@@ -26,7 +26,7 @@ public record ProgramFiles(boolean present, Optional<String> missed) {
         return new ProgramFiles(
                 present,
                 found.stream()
-                        .map(Trial::outcome)
+                        .map(Finding::outcome)
                         .filter(Missing.class::isInstance)
                         .map(outcome -> ((Missing) outcome).words())
                         .findFirst());

@@ -57,7 +57,7 @@ final class FirstBuildText {
         unclear.forEach(
                 (words, nodes) -> sentences.add(sentence("That has no result on", nodes, words)));
         failed.forEach((words, nodes) -> sentences.add(sentence("That fails on", nodes, words)));
-        sentences.addAll(TrialText.caveats(failed.keySet()));
+        sentences.addAll(StartText.caveats(failed.keySet()));
         if (!replaced.isEmpty()) {
             boolean activeAsked =
                     objections.keySet().stream().anyMatch(n -> n.role() == NodeRole.ACTIVE);
@@ -122,7 +122,7 @@ final class FirstBuildText {
 
     /// Returns true if an error names a fault of the file. Other errors may be about the request, and not about a start.
     static boolean blamesFile(String words) {
-        return TrialText.aboutFile(words)
+        return StartText.aboutFile(words)
                 && PluginErrorGuide.causeIn(words).isPresent()
                 && !PluginErrorGuide.unregistered(words);
     }
@@ -132,6 +132,6 @@ final class FirstBuildText {
     }
 
     private static String sentence(String lead, List<String> nodes, String words) {
-        return "%s %s (%s).".formatted(lead, String.join(", ", nodes), TrialText.shortened(words));
+        return "%s %s (%s).".formatted(lead, String.join(", ", nodes), StartText.shortened(words));
     }
 }

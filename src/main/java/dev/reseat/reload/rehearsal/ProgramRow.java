@@ -5,9 +5,9 @@ import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.plan.RehearsalLimits;
 import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
 import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
+import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
 import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
-import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Part;
@@ -26,7 +26,7 @@ public final class ProgramRow {
 
     /// Asks each node for these builds, all at once. Blocks.
     ///
-    /// @return a trial for each answer; nothing for a build whose row the token may not read
+    /// @return a finding for each answer; nothing for a build whose row the token may not read
     public static RehearsalResult ofAll(
             Cluster cluster, List<PlannedNode> nodes, List<PluginChange> builds, Executor threads) {
         record Asked(PluginChange change, PlannedNode node) {}
@@ -35,17 +35,17 @@ public final class ProgramRow {
                         .flatMap(change -> nodes.stream().map(n -> new Asked(change, n)))
                         .filter(a -> a.node().unseen() == null)
                         .toList();
-        List<List<Trial>> trials =
+        List<List<Finding>> findings =
                 new Lanes(threads)
-                        .map(asked, Asked::node, a -> trial(cluster, a.change(), a.node()));
-        return new RehearsalResult(trials.stream().flatMap(List::stream).toList(), "");
+                        .map(asked, Asked::node, a -> finding(cluster, a.change(), a.node()));
+        return new RehearsalResult(findings.stream().flatMap(List::stream).toList(), "");
     }
 
-    private static List<Trial> trial(Cluster cluster, PluginChange change, PlannedNode node) {
+    private static List<Finding> finding(Cluster cluster, PluginChange change, PlannedNode node) {
         Part<PluginProgram> row = read(cluster, node.asked(), change, change.to());
         return row instanceof Part.Unreadable<PluginProgram>(VaultFailure.Denied _)
                 ? List.of()
-                : List.of(new Trial(change, node, outcome(row, change.to())));
+                : List.of(new Finding(change, node, outcome(row, change.to())));
     }
 
     static Part<PluginProgram> read(

@@ -10,10 +10,10 @@ import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.plan.RehearsalLimits;
 import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
 import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
+import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
-import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
 import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
-import dev.reseat.reload.rehearsal.TrialText.Kind;
+import dev.reseat.reload.rehearsal.StartText.Kind;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Answer;
@@ -95,7 +95,7 @@ public final class Rehearsal {
     }
 
     /// Tries a build before its plan changes anything. Fails only for causes that the reload would meet too.
-    public RehearsalResult tryFirst(ReloadPlan plan, FirstTrial trial) {
+    public RehearsalResult tryFirst(ReloadPlan plan, Trial trial) {
         return trial.rehearses()
                 ? run(plan, List.of(trial.change()), Kind.FIRST_TRIAL, _ -> true, _ -> {})
                 : askStandbys(plan, trial);
@@ -130,18 +130,18 @@ public final class Rehearsal {
         // Only standbys restart when a new mount doesn't start. The active node just refuses it.
         boolean alone = kind == Kind.FIRST_TRIAL || !cluster.traits().othersRunPlugins();
         for (PluginChange change : changes) {
-            nodes.forEach(n -> result = result.with(new Trial(change, n, new Awaited())));
+            nodes.forEach(n -> result = result.with(new Finding(change, n, new Awaited())));
         }
         publish.accept(result);
         for (PluginChange change : changes) {
             BiConsumer<PlannedNode, Outcome> report =
                     (node, outcome) -> {
                         Outcome fair = allowForVariables(outcome, change, kind, hasVariables);
-                        result = result.with(new Trial(change, node, fair));
+                        result = result.with(new Finding(change, node, fair));
                         publish.accept(result);
                     };
-            BuildTrial trial =
-                    new BuildTrial(
+            BuildRehearsal trial =
+                    new BuildRehearsal(
                             cluster, change, alone ? change.to() : change.from(), nodes, report);
             Optional<String> cannotBegin =
                     (alone ? Optional.<String>empty() : RehearsalLimits.cannotBegin(change, plan))
@@ -163,8 +163,8 @@ public final class Rehearsal {
             Outcome outcome, PluginChange change, Kind kind, Predicate<PluginChange> hasVariables) {
         if (outcome instanceof WouldFail(String words)
                 && !(kind == Kind.REHEARSAL
-                        ? TrialText.aboutFile(words)
-                        : TrialText.faultOfFile(words))
+                        ? StartText.aboutFile(words)
+                        : StartText.faultOfFile(words))
                 && hasVariables.test(change)) {
             return CannotTell.WITHOUT_VARIABLES;
         }
@@ -185,7 +185,7 @@ public final class Rehearsal {
     private void tryOn(
             ReloadPlan plan,
             PluginChange change,
-            BuildTrial trial,
+            BuildRehearsal trial,
             List<PlannedNode> nodes,
             Kind kind) {
         TemporaryMount mount = mount(TemporaryMount.newName(), change, trial.firstVersion());
@@ -206,13 +206,13 @@ public final class Rehearsal {
                 left = remove(mount, requests);
             }
             requests.leftDown().forEach(trial::firstBuildFailed);
-            List<Trial> trials =
-                    result.trials().stream().filter(t -> t.change().equals(change)).toList();
-            for (Trial t : trials) {
+            List<Finding> trials =
+                    result.findings().stream().filter(t -> t.change().equals(change)).toList();
+            for (Finding t : trials) {
                 log.tried(t.node(), t.outcome());
-                result = result.with(new Trial(change, t.node(), t.outcome(), log.run()));
+                result = result.with(new Finding(change, t.node(), t.outcome(), log.run()));
             }
-            log.end(TrialText.verdict(change, trials, cluster.traits(), kind, left));
+            log.end(StartText.verdict(change, trials, cluster.traits(), kind, left));
         } catch (JournalException e) {
             mounts.remove(mount);
             LOG.log(System.Logger.Level.WARNING, "a rehearsal could not be recorded", e);
@@ -220,7 +220,7 @@ public final class Rehearsal {
         }
     }
 
-    private RehearsalResult askStandbys(ReloadPlan plan, FirstTrial trial) {
+    private RehearsalResult askStandbys(ReloadPlan plan, Trial trial) {
         PluginChange change = trial.change();
         TemporaryMount mount =
                 mount(TemporaryMount.newQuestionName(), change, change.to().version());
@@ -238,7 +238,7 @@ public final class Rehearsal {
                         e);
             }
         }
-        return new RehearsalResult(question.trials(), result.left());
+        return new RehearsalResult(question.findings(), result.left());
     }
 
     private void ask(
@@ -258,11 +258,11 @@ public final class Rehearsal {
             } else {
                 mounts.remove(mount);
             }
-            question.trials().forEach(t -> log.tried(t.node(), t.outcome()));
+            question.findings().forEach(t -> log.tried(t.node(), t.outcome()));
             log.end(
-                    TrialText.verdict(
+                    StartText.verdict(
                             change,
-                            question.trials(),
+                            question.findings(),
                             cluster.traits(),
                             Kind.FIRST_TRIAL,
                             result.left()));

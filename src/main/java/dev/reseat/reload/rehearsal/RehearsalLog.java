@@ -22,7 +22,7 @@ import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.PlannedRequest;
 import java.util.List;
 
-/// Records the trial of one build as a run of its own, because it changes the server.
+/// Records the rehearsal of one build as a run of its own, because it changes the server.
 final class RehearsalLog implements AutoCloseable {
     private final ReloadPlan plan;
     private final Journal.RunLog log;
@@ -86,7 +86,7 @@ final class RehearsalLog implements AutoCloseable {
 
     void tried(PlannedNode node, Outcome outcome) {
         int column = plan.nodes().indexOf(node);
-        TrialText.probe(outcome)
+        StartText.probe(outcome)
                 .ifPresent(
                         p -> recorder.record((n, at) -> new ReloadEvent.Tried(n, at, column, p)));
     }

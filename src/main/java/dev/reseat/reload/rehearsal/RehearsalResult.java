@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
 /// The results so far of starting new builds, by node.
 ///
 /// @param left why a temporary mount is still there or nothing was tried, as a sentence; empty if neither is so
-public record RehearsalResult(List<Trial> trials, String left) {
+public record RehearsalResult(List<Finding> findings, String left) {
     public static final RehearsalResult NONE = new RehearsalResult(List.of(), "");
 
     /// A build on one node.
     ///
     /// @param run the recorded run that tried it; null if no request was needed that changes the server
-    public record Trial(
+    public record Finding(
             PluginChange change, PlannedNode node, Outcome outcome, @Nullable RunId run) {
-        public Trial(PluginChange change, PlannedNode node, Outcome outcome) {
+        public Finding(PluginChange change, PlannedNode node, Outcome outcome) {
             this(change, node, outcome, null);
         }
 
@@ -36,12 +36,12 @@ public record RehearsalResult(List<Trial> trials, String left) {
                     || (outcome instanceof Fails f && PluginErrorGuide.fileMissing(f.words()));
         }
 
-        /// Returns the cure if the trial couldn't begin because the running build doesn't start again.
+        /// Returns the cure if the rehearsal couldn't begin because the running build doesn't start again.
         public Optional<Cure> cure() {
             return outcome instanceof CannotTell unknown ? unknown.cure() : Optional.empty();
         }
 
-        /// Returns true if the trial couldn't begin because of the permissions of the running build's file.
+        /// Returns true if the rehearsal couldn't begin because of the permissions of the running build's file.
         public boolean needsChmod() {
             return cure().filter(Cure::chmod).isPresent();
         }
@@ -91,7 +91,7 @@ public record RehearsalResult(List<Trial> trials, String left) {
     /// @param chmod true if some node may not read or execute it
     public record Cure(String sentences, boolean chmod) {}
 
-    /// The trial proves nothing for this node.
+    /// Nothing is proved for this node.
     ///
     /// @param why a clause for the user
     /// @param fileReplaced true if the file that both builds share no longer holds the running one, so it may hold the new one
@@ -122,30 +122,30 @@ public record RehearsalResult(List<Trial> trials, String left) {
     }
 
     public RehearsalResult {
-        trials = List.copyOf(trials);
+        findings = List.copyOf(findings);
     }
 
     /// Returns a copy with this outcome in place of an earlier one for the same build and node.
-    RehearsalResult with(Trial trial) {
-        List<Trial> all = new ArrayList<>(trials);
+    RehearsalResult with(Finding finding) {
+        List<Finding> all = new ArrayList<>(findings);
         for (int i = 0; i < all.size(); i++) {
-            if (all.get(i).isAbout(trial.change(), trial.node())) {
-                all.set(i, trial);
+            if (all.get(i).isAbout(finding.change(), finding.node())) {
+                all.set(i, finding);
                 return new RehearsalResult(all, left);
             }
         }
-        all.add(trial);
+        all.add(finding);
         return new RehearsalResult(all, left);
     }
 
     /// Returns a copy that keeps the earlier failures of nodes that can't tell now.
     public RehearsalResult after(RehearsalResult earlier) {
-        List<Trial> failed = earlier.trials.stream().filter(Trial::fails).toList();
+        List<Finding> failed = earlier.findings.stream().filter(Finding::fails).toList();
         return new RehearsalResult(
-                trials.stream().map(now -> orEarlierFailure(now, failed)).toList(), left);
+                findings.stream().map(now -> orEarlierFailure(now, failed)).toList(), left);
     }
 
-    private static Trial orEarlierFailure(Trial now, List<Trial> failed) {
+    private static Finding orEarlierFailure(Finding now, List<Finding> failed) {
         if (!(now.outcome() instanceof CannotTell)) {
             return now;
         }
@@ -157,19 +157,19 @@ public record RehearsalResult(List<Trial> trials, String left) {
 
     /// Returns a copy that keeps the earlier results of each build that no node could try now, and says so. A wrong sum stays
     /// until an answer ends it for its node, whatever the other nodes could try. A file that needs `chmod` outdates a good result.
-    public RehearsalResult keeping(List<Trial> earlier) {
-        if (trials.isEmpty()) {
+    public RehearsalResult keeping(List<Finding> earlier) {
+        if (findings.isEmpty()) {
             return new RehearsalResult(earlier, left);
         }
         List<PluginChange> tried =
-                trials.stream()
+                findings.stream()
                         .filter(t -> t.decided() && !t.inferred())
-                        .map(Trial::change)
+                        .map(Finding::change)
                         .toList();
         RehearsalResult kept = this;
         String note = "";
-        for (Trial now : trials) {
-            Optional<Trial> before =
+        for (Finding now : findings) {
+            Optional<Finding> before =
                     earlier.stream()
                             .filter(t -> t.decided() && t.isAbout(now.change(), now.node()))
                             .filter(t -> t.fails() || !now.needsChmod())
@@ -192,6 +192,6 @@ public record RehearsalResult(List<Trial> trials, String left) {
     }
 
     RehearsalResult leaving(String why) {
-        return new RehearsalResult(trials, why);
+        return new RehearsalResult(findings, why);
     }
 }

@@ -4,9 +4,9 @@ import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.PlannedRequests;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
+import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
-import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
 import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.PluginErrorGuide;
@@ -24,11 +24,11 @@ import java.util.Optional;
 /// keeps no mount, and restarts nothing (seen on OpenBao 2.7.2).
 final class StandbyQuestion {
     private final Cluster cluster;
-    private final FirstTrial trial;
+    private final Trial trial;
     private final TemporaryMount mount;
     private final Map<PlannedNode, Outcome> outcomes = new LinkedHashMap<>();
 
-    StandbyQuestion(Cluster cluster, FirstTrial trial, TemporaryMount mount) {
+    StandbyQuestion(Cluster cluster, Trial trial, TemporaryMount mount) {
         this.cluster = cluster;
         this.trial = trial;
         this.mount = mount;
@@ -63,7 +63,7 @@ final class StandbyQuestion {
         return TemporaryMountRequests.error(answer)
                 .map(words ->
                         "a test request in the cubbyhole failed (%s)"
-                                .formatted(TrialText.shortened(words)))
+                                .formatted(StartText.shortened(words)))
                 .orElse(
                         "asking would make a real mount, for example because a proxy drops the header X-Vault-No-Request-Forwarding");
     }
@@ -111,9 +111,9 @@ final class StandbyQuestion {
         }
         String words = error.get();
         if (!failedToStart(answer, words)) {
-            return new CannotTell(TrialText.shortened(words));
+            return new CannotTell(StartText.shortened(words));
         }
-        return trial.hasOptions() && !TrialText.faultOfFile(words)
+        return trial.hasOptions() && !StartText.faultOfFile(words)
                 ? CannotTell.WITHOUT_OPTIONS
                 : new WouldFail(words);
     }
@@ -143,11 +143,11 @@ final class StandbyQuestion {
     }
 
     /// Lists the outcome of each standby. One has none only if the question couldn't be recorded.
-    List<Trial> trials() {
+    List<Finding> findings() {
         Outcome unasked = new CannotTell("Reseat can’t record what it would ask");
         return trial.standbys().stream()
                 .map(standby ->
-                        new Trial(change(), standby, outcomes.getOrDefault(standby, unasked)))
+                        new Finding(change(), standby, outcomes.getOrDefault(standby, unasked)))
                 .toList();
     }
 }

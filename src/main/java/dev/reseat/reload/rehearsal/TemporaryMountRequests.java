@@ -27,7 +27,7 @@ final class TemporaryMountRequests {
     private static final Duration LATE = Duration.ofSeconds(15);
     private static final Duration BETWEEN_READINGS = Duration.ofMillis(100);
     private static final Duration BETWEEN_REQUESTS = Duration.ofSeconds(1);
-    private static final String UNHEARD = "it didn’t hear of the trial within 15 s";
+    private static final String UNHEARD = "it didn’t hear of the rehearsal within 15 s";
 
     private final Cluster cluster;
     private final RunClock clock;
@@ -134,7 +134,7 @@ final class TemporaryMountRequests {
     Answer unmountAt(PlannedNode standby) {
         Answer answer = ask(standby.asked(), mount.unmount().unforwarded());
         leftAtStandby =
-                error(answer).map(why -> standby.name() + " (" + TrialText.shortened(why) + ")");
+                error(answer).map(why -> standby.name() + " (" + StartText.shortened(why) + ")");
         return answer;
     }
 
@@ -162,7 +162,7 @@ final class TemporaryMountRequests {
                         case Probe.CannotTell c -> c.why();
                     };
             if (!error.isEmpty()) {
-                return Optional.of("the trial didn’t begin on " + node.name() + ": " + error);
+                return Optional.of("the rehearsal didn’t begin on " + node.name() + ": " + error);
             }
         }
         return Optional.empty();

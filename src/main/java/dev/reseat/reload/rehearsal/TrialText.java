@@ -2,329 +2,74 @@ package dev.reseat.reload.rehearsal;
 
 import dev.reseat.reload.Check;
 import dev.reseat.reload.PlannedNode;
-import dev.reseat.reload.ReloadPlan;
-import dev.reseat.reload.StartEvidence;
-import dev.reseat.reload.Verdict;
-import dev.reseat.reload.plan.PluginChange;
-import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
-import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
-import dev.reseat.reload.rehearsal.RehearsalResult.Fails;
-import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
-import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
-import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
-import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
-import dev.reseat.text.OneLine;
+import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
 import dev.reseat.text.Plurals;
-import dev.reseat.vault.OtherNodes;
-import dev.reseat.vault.PluginErrorGuide;
-import dev.reseat.vault.address.NodeAddress;
-import dev.reseat.vault.answer.Probe;
-import dev.reseat.vault.plugins.PluginType;
-import dev.reseat.vault.snapshot.NodeRole;
-import dev.reseat.vault.snapshot.ProcessKey;
-import dev.reseat.vault.traits.Product;
+import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.traits.ServerTraits;
-import dev.reseat.vault.traits.ServerTraits.AfterFailure;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/// Describes where new builds start: as checks of a plan, and as the verdict of a rehearsal. Pure.
+/// Describes a [Trial] as checks of its plan. Pure.
 public final class TrialText {
-    /// Causes that no environment variable can mend.
-    private static final Pattern FILE =
-            Pattern.compile(
-                    "checksum|exec format|text file busy|permission denied|no such file|GLIBC|shared librar"
-                            + "|command path|plugin directory|in the catalog|not owned by|insecure permissions",
-                    Pattern.CASE_INSENSITIVE);
-
-    private static final String NO_ENVIRONMENT =
-            " It was tried without environment variables, which the catalog doesn’t reveal, and without your mounts’ options.";
-
-    private static final Pattern ENDED =
-            Pattern.compile(
-                    "unrecognized remote plugin message|plugin exited|signal: ",
-                    Pattern.CASE_INSENSITIVE);
-
-    private static final String PROCESS_LEFT =
-            " Each failed rehearsal can leave an idle process of this program there, which no API shows.";
-
-    private static final int QUOTED = 200;
-
-    /// Causes that only the program's own file can have. A plugin that misses a variable may speak of other files.
-    private static final Pattern PROGRAM_FILE =
-            Pattern.compile(
-                    "fork/exec|verifying checksum|validating the command path|error loading shared librar"
-                            + "|error while loading shared librar|not owned by my uid|has insecure permissions");
-
-    /// The kind of trial decides what a failure says, and what the user does after its cure.
-    enum Kind {
-        REHEARSAL,
-        /// See [FirstTrial]. It fails only for causes that a reload would meet too.
-        FIRST_TRIAL
-    }
-
     private TrialText() {}
 
-    /// Returns what is known about each node of a plan, and which programs of other mounts its standbys lack.
-    ///
-    /// @param rehearsed the newest rehearsal
-    /// @param asked what the nodes' catalog rows have said since
-    public static List<Trial> known(
-            ReloadPlan plan, RehearsalResult rehearsed, RehearsalResult asked) {
-        List<Trial> known = new ArrayList<>();
-        List<PluginChange> started = PluginChange.startedBy(plan);
-        for (PluginChange change : started) {
-            for (PlannedNode node : plan.nodes()) {
-                newer(find(rehearsed, change, node), find(asked, change, node))
-                        .ifPresent(known::add);
-            }
-        }
-        if (plan.mayRestartStandbys()) {
-            asked.trials().stream()
-                    .filter(t -> t.fails() && t.node().role() != NodeRole.ACTIVE)
-                    .filter(t -> !t.change().isIn(started))
-                    .forEach(known::add);
-        }
-        return known;
-    }
-
-    private static Optional<Trial> find(
-            RehearsalResult result, PluginChange change, PlannedNode node) {
-        return result.trials().stream().filter(t -> t.isAbout(change, node)).findFirst();
-    }
-
-    /// A row tells only whether the program is there. That settles nothing else about an earlier trial.
-    private static Optional<Trial> newer(Optional<Trial> tried, Optional<Trial> asked) {
-        boolean gone = asked.filter(t -> t.outcome() instanceof Missing).isPresent();
-        boolean back =
-                asked.filter(t -> t.outcome() instanceof Awaited).isPresent()
-                        && tried.filter(t -> t.outcome() instanceof Missing).isPresent();
-        return gone || back
-                ? asked
-                : tried.or(() -> asked.filter(t -> !(t.outcome() instanceof CannotTell)));
-    }
-
-    /// Returns the checks that a plan gets from what is known.
-    public static StartEvidence evidence(ReloadPlan plan, List<Trial> known) {
-        List<Check> checks = new ArrayList<>();
-        List<PluginChange> changes = PluginChange.of(plan);
-        boolean start = !changes.isEmpty();
-        List<PluginChange> started = PluginChange.startedBy(plan);
-        for (PluginChange change : started) {
-            List<Trial> trials = known.stream().filter(t -> t.change().startsAs(change)).toList();
-            long starts = trials.stream().filter(t -> t.outcome() instanceof Starts).count();
-            start &= starts == plan.nodes().size() || !changes.contains(change);
-            checks.addAll(checks(change, trials, plan.traits(), Kind.REHEARSAL));
-        }
-        if (!changes.isEmpty()) {
-            Rehearsal.objection(plan.traits())
-                    .ifPresent(why ->
-                            checks.add(new Check(Check.Level.NOTE, Check.Code.NO_REHEARSAL, why)));
-        }
-        List<String> missing =
-                known.stream()
-                        .filter(t -> !t.change().isIn(started))
-                        .map(t -> t.change().fullName() + " on " + t.node().name())
+    /// Names a trial and its requests.
+    public static Check planned(Trial trial) {
+        String build = trial.change().label();
+        List<String> standbys =
+                trial.standbys().stream()
+                        .filter(node -> node.unseen() == null)
+                        .map(PlannedNode::name)
                         .toList();
-        Set<ProcessKey> notPermitted =
-                known.stream()
-                        .filter(Trial::needsChmod)
-                        .map(Trial::change)
-                        .map(c -> new ProcessKey(c.type(), c.plugin(), c.from().version()))
-                        .collect(Collectors.toSet());
-        return new StartEvidence(checks, start, missing, Map.of(), notPermitted);
+        String text =
+                trial.rehearses()
+                        ? "Reseat first rehearses %s, and stops if its file is at fault. It registers a copy, mounts that at %s, and removes both."
+                                .formatted(build, mountPath(trial))
+                        : "Reseat first asks %s to start %s, and stops if %s. Its requests, DELETE cubbyhole/%s… and POST %s, save nothing."
+                                .formatted(
+                                        Plurals.some(standbys),
+                                        build,
+                                        trial.hasOptions() ? "its file is at fault" : "that fails",
+                                        Capabilities.REHEARSAL,
+                                        mountPath(trial));
+        return new Check(Check.Level.NOTE, Check.Code.TRIED_FIRST, standbys, text, "");
     }
 
-    /// Returns the verdict of a rehearsal of one build.
+    public static String mountPath(Trial trial) {
+        return Capabilities.mount(trial.change().type()) + "…";
+    }
+
+    /// Says why a trial isn't made.
     ///
-    /// @param left why something is still on the server, as a sentence; empty if nothing is
-    static Verdict verdict(
-            PluginChange change, List<Trial> trials, ServerTraits traits, Kind kind, String left) {
-        List<Check> checks = checks(change, trials, traits, kind);
-        long failed = trials.stream().filter(Trial::fails).count();
-        Verdict.Word word =
-                failed == trials.size()
-                        ? Verdict.Word.FAILED
-                        : failed > 0
-                                ? Verdict.Word.PARTIAL
-                                : trials.stream().allMatch(t -> t.outcome() instanceof Starts)
-                                        ? Verdict.Word.VERIFIED
-                                        : Verdict.Word.UNKNOWN;
-        String beside =
-                String.join(
-                        " ",
-                        Stream.concat(checks.stream().skip(1).map(Check::text), Stream.of(left))
-                                .filter(s -> !s.isEmpty())
-                                .toList());
-        return new Verdict(word, checks.getFirst().text(), beside);
+    /// @param why a clause
+    public static Check untried(Trial trial, String why) {
+        return note(
+                "Reseat doesn’t try %s first, because %s.".formatted(trial.change().label(), why));
     }
 
-    /// Returns the outcome as an event keeps it. Empty for a node that wasn't tried yet.
-    static Optional<Probe> probe(Outcome outcome) {
-        return switch (outcome) {
-            case Awaited _ -> Optional.empty();
-            case Starts _ -> Optional.of(new Probe.Serves());
-            case Fails f -> Optional.of(new Probe.Down(0, f.words()));
-            case CannotTell c -> Optional.of(new Probe.CannotTell(c.why()));
-        };
-    }
-
-    /// Returns one check for all nodes with the same result, worst first.
-    static List<Check> checks(
-            PluginChange change, List<Trial> trials, ServerTraits traits, Kind kind) {
-        String build = change.label();
-        Map<String, List<Trial>> fails = new LinkedHashMap<>();
-        Map<String, List<Trial>> unknown = new LinkedHashMap<>();
-        List<Trial> starts = new ArrayList<>();
-        for (Trial t : trials) {
-            switch (t.outcome()) {
-                case Awaited _ -> {}
-                case Starts _ -> starts.add(t);
-                case Fails f -> add(fails, cause(f, List.of(), t, traits, kind), t);
-                case CannotTell c -> add(unknown, c.explanation(), t);
+    /// Returns the failures of a trial, and a note for all that it leaves open.
+    public static List<Check> result(Trial trial, RehearsalResult result, ServerTraits traits) {
+        // A check that names its run would make the next steps rehearse.
+        List<Finding> trials =
+                result.findings().stream()
+                        .map(t -> new Finding(t.change(), t.node(), t.outcome()))
+                        .toList();
+        List<Check> checks = new ArrayList<>();
+        for (Check check :
+                StartText.checks(trial.change(), trials, traits, StartText.Kind.FIRST_TRIAL)) {
+            if (check.fails()) {
+                checks.add(check);
+            } else if (check.level() != Check.Level.PASS) {
+                checks.add(note(check.text()));
             }
         }
-        List<Check> checks = new ArrayList<>();
-        String harm =
-                change.type() == PluginType.DATABASE
-                        ? ", so no connection can open with it there. "
-                        : traits.afterFailure() == AfterFailure.STAYS_DEAD
-                                ? ", so a reload would take its mounts down there. "
-                                : ". ";
-        OtherNodes others = new OtherNodes();
-        fails.values()
-                .forEach(at -> {
-                    Trial first = at.getFirst();
-                    List<String> nodes = at.stream().map(t -> t.node().name()).toList();
-                    Fails failure = (Fails) first.outcome();
-                    String why =
-                            others.once(
-                                    failure.words(), cause(failure, nodes, first, traits, kind));
-                    String text =
-                            build
-                                    + " doesn’t start on "
-                                    + names(at)
-                                    + harm
-                                    + crash(change, at, traits)
-                                    + why;
-                    checks.add(check(Check.Level.WARNING, Check.Code.FAILS_ON_NODE, text, at));
-                });
-        unknown.forEach((why, at) ->
-                checks.add(
-                        check(
-                                Check.Level.WARNING,
-                                Check.Code.START_UNKNOWN,
-                                "It’s unknown whether %s starts on %s: %s"
-                                        .formatted(build, names(at), why),
-                                at)));
-        if (!starts.isEmpty()) {
-            // A question to the standbys leaves the active node out.
-            boolean all =
-                    kind == Kind.REHEARSAL && starts.size() == trials.size() && starts.size() > 1;
-            String where = all ? "all " + Plurals.of(starts.size(), "node") : names(starts);
-            checks.add(
-                    check(
-                            Check.Level.PASS,
-                            Check.Code.STARTS_ON_NODES,
-                            build + " starts on " + where + ".",
-                            starts));
+        if (!result.left().isEmpty()) {
+            checks.add(note(result.left()));
         }
         return checks;
     }
 
-    private static String cause(
-            Fails failure, List<String> nodes, Trial at, ServerTraits traits, Kind kind) {
-        return explained(failure.words(), traits.product(), nodes, at.node().asked(), kind)
-                + (mayLeaveProcess(failure.words()) ? PROCESS_LEFT : "");
-    }
-
-    /// Names the standbys that such a mount can crash. Empty if there is none.
-    private static String crash(PluginChange change, List<Trial> failed, ServerTraits traits) {
-        List<Trial> standbys =
-                failed.stream().filter(t -> t.node().role() != NodeRole.ACTIVE).toList();
-        return traits.standbysCanCrash()
-                        && change.type() != PluginType.DATABASE
-                        && !standbys.isEmpty()
-                ? "A write to them can then crash %s. ".formatted(names(standbys))
-                : "";
-    }
-
-    private static Check check(Check.Level level, Check.Code code, String text, List<Trial> at) {
-        List<String> nodes = at.stream().map(t -> t.node().name()).toList();
-        return new Check(level, code, nodes, text, "").foundBy(at.getFirst().run());
-    }
-
-    private static void add(Map<String, List<Trial>> to, String why, Trial trial) {
-        to.computeIfAbsent(why, _ -> new ArrayList<>()).add(trial);
-    }
-
-    private static String names(List<Trial> at) {
-        return Plurals.some(at.stream().map(t -> t.node().name()).toList());
-    }
-
-    static boolean aboutFile(String words) {
-        return FILE.matcher(words).find() || PluginErrorGuide.wrongSum(words);
-    }
-
-    /// Returns true if the file is at fault beyond doubt, so that a plan may be refused for it.
-    static boolean faultOfFile(String words) {
-        return PluginErrorGuide.lacksProgram(words)
-                || PluginErrorGuide.wrongSum(words)
-                || PluginErrorGuide.notPermitted(words)
-                || PROGRAM_FILE.matcher(words).find();
-    }
-
-    /// Returns true if the program may have started, and failed only while it made its backend.
-    private static boolean mayLeaveProcess(String words) {
-        return !aboutFile(words) && !ENDED.matcher(words).find();
-    }
-
-    /// Returns the sentences that qualify some failed starts, each once.
-    static List<String> caveats(Collection<String> errors) {
-        List<String> sentences = new ArrayList<>();
-        if (!errors.stream().allMatch(TrialText::aboutFile)) {
-            sentences.add(NO_ENVIRONMENT.strip());
-        }
-        if (errors.stream().anyMatch(TrialText::mayLeaveProcess)) {
-            sentences.add(PROCESS_LEFT.strip());
-        }
-        return sentences;
-    }
-
-    static String shortened(String words) {
-        String flat = OneLine.of(words);
-        return flat.length() > QUOTED ? flat.substring(0, QUOTED) + "…" : flat;
-    }
-
-    /// Explains a server's words, or quotes their beginning.
-    public static String explained(
-            String words, Product product, List<String> nodes, NodeAddress node) {
-        return explained(words, product, nodes, node, Kind.REHEARSAL);
-    }
-
-    private static String explained(
-            String words, Product product, List<String> nodes, NodeAddress node, Kind kind) {
-        String quoted = shortened(words);
-        String says = "The server says: " + quoted + (quoted.matches(".*[.!?…]") ? "" : ".");
-        String caveat = aboutFile(words) || kind == Kind.FIRST_TRIAL ? "" : NO_ENVIRONMENT;
-        return PluginErrorGuide.explain(
-                        words,
-                        product,
-                        nodes,
-                        node,
-                        Optional.empty(),
-                        kind == Kind.REHEARSAL
-                                ? PluginErrorGuide.Request.REHEARSAL
-                                : PluginErrorGuide.Request.TRIAL)
-                .map(advice -> advice.sentences() + caveat)
-                .orElse(OtherNodes.addTo(says + caveat));
+    private static Check note(String text) {
+        return new Check(Check.Level.NOTE, Check.Code.TRIAL_OPEN, text);
     }
 }

@@ -177,8 +177,9 @@ class StrandedMountsTest {
                 new FakeCluster(Plans.snapshot(Example.BAO_2_7, List.of(BILLING, CRM)));
         PluginChange old = new PluginChange(PluginType.SECRET, "docs", Plans.OLD, Plans.OLD);
         PlannedNode active = PlannedNode.of(Example.threeNodes().getFirst());
-        RehearsalResult.Trial missing =
-                new RehearsalResult.Trial(old, active, new RehearsalResult.Missing("no such file"));
+        RehearsalResult.Finding missing =
+                new RehearsalResult.Finding(
+                        old, active, new RehearsalResult.Missing("no such file"));
         Session session =
                 Session.open(
                         cluster.connection(Environment.STAGING),

@@ -137,7 +137,7 @@ class RehearsalTest {
     }
 
     private static List<Outcome> outcomes(RehearsalResult result) {
-        return result.trials().stream().map(RehearsalResult.Trial::outcome).toList();
+        return result.findings().stream().map(RehearsalResult.Finding::outcome).toList();
     }
 
     @Test
@@ -166,12 +166,12 @@ class RehearsalTest {
     }
 
     private static String lacking(ReloadPlan plan, int node) {
-        RehearsalResult.Trial trial =
-                new RehearsalResult.Trial(
+        RehearsalResult.Finding trial =
+                new RehearsalResult.Finding(
                         PluginChange.of(plan).getFirst(),
                         plan.nodes().get(node),
                         new Missing("lstat /plugins/docs: no such file"));
-        return TrialText.evidence(plan, List.of(trial)).checks().getFirst().text();
+        return StartText.evidence(plan, List.of(trial)).checks().getFirst().text();
     }
 
     /// A server whose standbys run no plugins.
@@ -298,7 +298,7 @@ class RehearsalTest {
                                 : program(version))
                 .answers(DONE, DONE, new Answer.Failed(500, NO_FILE.words(), List.of()));
 
-        Outcome later = new CannotTell(BuildTrial.ACTIVE_FIRST);
+        Outcome later = new CannotTell(BuildRehearsal.ACTIVE_FIRST);
         assertEquals(List.of(new Missing(NO_FILE.words()), later, later), rehearse());
     }
 
@@ -337,12 +337,12 @@ class RehearsalTest {
 
     /// Rehearses after a rehearsal that has failed on every node with these words.
     private RehearsalResult againAfter(String words) {
-        return run().keeping(Trials.of(plan, _ -> new WouldFail(words)).trials());
+        return run().keeping(Trials.of(plan, _ -> new WouldFail(words)).findings());
     }
 
     private static List<String> failing(RehearsalResult result) {
-        return result.trials().stream()
-                .filter(RehearsalResult.Trial::fails)
+        return result.findings().stream()
+                .filter(RehearsalResult.Finding::fails)
                 .map(t -> t.node().name())
                 .toList();
     }
@@ -353,7 +353,7 @@ class RehearsalTest {
         refusesFirstBuild(WRONG_SUM);
         RehearsalResult result = againAfter(WRONG_SUM);
 
-        List<Check> checks = TrialText.evidence(plan, result.trials()).checks();
+        List<Check> checks = StartText.evidence(plan, result.findings()).checks();
         assertEquals(List.of(Check.Code.START_UNKNOWN), checks.stream().map(Check::code).toList());
         assertTrue(
                 checks.getFirst()
@@ -502,7 +502,7 @@ class RehearsalTest {
         RehearsalResult result = run();
 
         assertEquals(List.of("bao-2"), failing(result));
-        Check check = TrialText.evidence(plan, result.trials()).checks().getFirst();
+        Check check = StartText.evidence(plan, result.findings()).checks().getFirst();
         assertEquals(Check.Code.FAILS_ON_NODE, check.code());
         assertTrue(
                 check.text()
@@ -519,11 +519,11 @@ class RehearsalTest {
 
         silence("bao-2");
         refusesFirstBuild(WRONG_SUM);
-        result = run().keeping(result.trials());
+        result = run().keeping(result.findings());
         assertEquals(List.of("bao-2"), failing(result));
 
         cluster.programs((_, version) -> sharedFile(version));
-        assertEquals(List.of(), failing(run().keeping(result.trials())));
+        assertEquals(List.of(), failing(run().keeping(result.findings())));
     }
 
     @Test
@@ -540,7 +540,7 @@ class RehearsalTest {
         Outcome ran = tried("HTTPS_PROXY must be set", true);
         RehearsalResult earlier = Trials.of(plan, _ -> new WouldFail(WRONG_SUM));
 
-        assertEquals(List.of(), failing(Trials.of(plan, _ -> ran).keeping(earlier.trials())));
+        assertEquals(List.of(), failing(Trials.of(plan, _ -> ran).keeping(earlier.findings())));
     }
 
     @Test
@@ -629,7 +629,7 @@ class RehearsalTest {
     void aQuoteEndsBeforeTheNextSentence() {
         for (String words : List.of("no license", "no license.")) {
             String text =
-                    TrialText.explained(
+                    StartText.explained(
                             words,
                             Product.OPENBAO,
                             List.of(),
@@ -643,14 +643,14 @@ class RehearsalTest {
     void aFailureThatEnvironmentVariablesMayExplainSaysThatTheyWereLeftOut() {
         String exits = "plugin exited before we could connect";
         assertTrue(
-                TrialText.explained(
+                StartText.explained(
                                 exits,
                                 Product.OPENBAO,
                                 List.of(),
                                 new NodeAddress("https://bao-0:8200"))
                         .contains("without environment variables"));
         assertFalse(
-                TrialText.explained(
+                StartText.explained(
                                 "checksums did not match",
                                 Product.OPENBAO,
                                 List.of(),
@@ -672,8 +672,8 @@ class RehearsalTest {
         assertEquals(Plans.NEW.version() + " starts on all 3 nodes.", verdict.sentence());
         assertEquals(
                 Set.of(journal.recent(1).getFirst().run()),
-                result.trials().stream()
-                        .map(RehearsalResult.Trial::run)
+                result.findings().stream()
+                        .map(RehearsalResult.Finding::run)
                         .collect(Collectors.toSet()));
         assertFalse(journal.leased());
     }
@@ -733,7 +733,7 @@ class RehearsalTest {
         assertEquals(List.of(new WouldFail(words)), outcomes(result));
         RehearsalResult rows =
                 ProgramRow.ofAll(vault, older.nodes(), PluginChange.of(older), Runnable::run);
-        assertEquals(result.trials(), TrialText.known(older, result, rows));
+        assertEquals(result.findings(), StartText.known(older, result, rows));
     }
 
     @Test
@@ -869,14 +869,14 @@ class RehearsalTest {
     }
 
     private static List<String> cures(RehearsalResult result) {
-        return result.trials().stream()
+        return result.findings().stream()
                 .flatMap(t -> t.cure().stream())
                 .map(RehearsalResult.Cure::sentences)
                 .toList();
     }
 
     private RehearsalResult againAfterAGoodOne() {
-        return run().keeping(Trials.of(plan, _ -> new Starts()).trials());
+        return run().keeping(Trials.of(plan, _ -> new Starts()).findings());
     }
 
     static Stream<Answer> notPermitted() {
@@ -893,7 +893,7 @@ class RehearsalTest {
     void aRunningBuildThatNeedsChmodReplacesAGoodResult(Answer answer) {
         standbysAnswer(REDIRECT, answer);
 
-        List<Check> checks = TrialText.evidence(plan, againAfterAGoodOne().trials()).checks();
+        List<Check> checks = StartText.evidence(plan, againAfterAGoodOne().findings()).checks();
 
         assertEquals(List.of(Check.Code.START_UNKNOWN), checks.stream().map(Check::code).toList());
         assertTrue(checks.getFirst().text().contains("On bao-2: chmod 755 /plugins/docs."));
@@ -928,7 +928,7 @@ class RehearsalTest {
     void eachCauseOfTheRunningBuildGetsItsCure(String error, String cure, boolean liesInTheFile) {
         standbysAnswer(REDIRECT, failed(error));
 
-        String text = TrialText.evidence(plan, run().trials()).checks().getFirst().text();
+        String text = StartText.evidence(plan, run().findings()).checks().getFirst().text();
 
         assertTrue(text.contains(cure), text);
         assertTrue(text.contains("Check every node for the same cause."), text);

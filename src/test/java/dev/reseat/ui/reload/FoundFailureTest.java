@@ -14,10 +14,10 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
+import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
 import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
-import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
 import dev.reseat.session.Refusal;
 import dev.reseat.session.Scope;
 import dev.reseat.ui.reload.plan.ConfirmView;
@@ -192,8 +192,10 @@ class FoundFailureTest {
         desk.runs.having(
                 new RehearsalResult(
                         List.of(
-                                new Trial(other, plan.nodes().get(0), new Missing(Trials.MISSING)),
-                                new Trial(other, plan.nodes().get(3), new Missing(Trials.MISSING))),
+                                new Finding(
+                                        other, plan.nodes().get(0), new Missing(Trials.MISSING)),
+                                new Finding(
+                                        other, plan.nodes().get(3), new Missing(Trials.MISSING))),
                         ""));
         desk.model.rehearsal().askAgain(plan);
 

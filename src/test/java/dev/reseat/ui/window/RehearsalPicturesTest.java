@@ -99,7 +99,8 @@ class RehearsalPicturesTest {
                                                         ? new WouldFail(
                                                                 PluginErrorGuide
                                                                         .HOLDS_RUNNING_BUILD)
-                                                        : new CannotTell("the trial didn’t begin")),
+                                                        : new CannotTell(
+                                                                "the rehearsal didn’t begin")),
                         "still holds the running build",
                         "Reload anyway…"),
                 small(

@@ -3,7 +3,7 @@ package dev.reseat.ui.reload.model;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
-import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
+import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
 import dev.reseat.session.Approval;
 import dev.reseat.session.HistoryCheck;
 import dev.reseat.session.Refusal;
@@ -36,7 +36,7 @@ public final class RehearsalModel {
             boolean offered,
             boolean busy,
             Optional<RehearsedVersions> rehearsed,
-            List<Trial> trials,
+            List<Finding> findings,
             Optional<String> risk) {}
 
     /// @param onResult runs when a rehearsal has ended or the nodes have answered, because plans can have other checks then
@@ -134,7 +134,7 @@ public final class RehearsalModel {
                 running(),
                 newest.get().filter(r -> r.isAbout(plan)),
                 session.get().stream()
-                        .flatMap(s -> s.trials(plan).stream())
+                        .flatMap(s -> s.findings(plan).stream())
                         .filter(t -> t.change().isIn(started))
                         .toList(),
                 risk());

@@ -6,8 +6,8 @@ import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
 import dev.reseat.reload.rehearsal.RehearsalResult.Cure;
 import dev.reseat.reload.rehearsal.RehearsalResult.Fails;
-import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
-import dev.reseat.reload.rehearsal.TrialText;
+import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
+import dev.reseat.reload.rehearsal.StartText;
 import dev.reseat.session.RehearsedVersions;
 import dev.reseat.text.Plurals;
 import dev.reseat.ui.kit.card.Action;
@@ -66,7 +66,7 @@ record RehearsalCards(
 
     /// Returns true if the next step is to mend a file's permissions, and to rehearse again.
     boolean needsChmod() {
-        return known.offered() && known.trials().stream().anyMatch(Trial::needsChmod);
+        return known.offered() && known.findings().stream().anyMatch(Finding::needsChmod);
     }
 
     /// Says what a rehearsal of some [#versions] does.
@@ -104,7 +104,7 @@ record RehearsalCards(
     /// Puts the cure that ends a text below its finding.
     private Card unknown(List<Card> before, String text) {
         Optional<String> cure =
-                known.trials().stream()
+                known.findings().stream()
                         .flatMap(t -> t.cure().stream())
                         .map(Cure::sentences)
                         .filter(text::endsWith)
@@ -120,7 +120,7 @@ record RehearsalCards(
     List<Check> results() {
         return known.rehearsed().filter(r -> !r.running()).isEmpty()
                 ? List.of()
-                : TrialText.evidence(plan, known.trials()).checks().stream()
+                : StartText.evidence(plan, known.findings()).checks().stream()
                         .filter(c -> !c.fails() && c.level() != Check.Level.NOTE)
                         .toList();
     }
@@ -131,8 +131,9 @@ record RehearsalCards(
     }
 
     private static Optional<Card> progress(RehearsedVersions rehearsed) {
-        List<Trial> trials = rehearsed.result().trials();
-        List<Trial> awaited = trials.stream().filter(t -> t.outcome() instanceof Awaited).toList();
+        List<Finding> findings = rehearsed.result().findings();
+        List<Finding> awaited =
+                findings.stream().filter(t -> t.outcome() instanceof Awaited).toList();
         if (awaited.isEmpty() && !rehearsed.running()) {
             return Optional.empty();
         }
@@ -141,8 +142,8 @@ record RehearsalCards(
                         ? Messages.text("reload.rehearse.running")
                         : Messages.text(
                                 "reload.rehearse.answered",
-                                trials.size() - awaited.size(),
-                                Plurals.of(trials.size(), "node"),
+                                findings.size() - awaited.size(),
+                                Plurals.of(findings.size(), "node"),
                                 awaited.getFirst().node().name());
         return Optional.of(card(List.of(), Tone.NEUTRAL, text));
     }
@@ -170,11 +171,12 @@ record RehearsalCards(
     /// Groups the nodes by the version that fails there, and by their words.
     private Map<List<String>, List<String>> failedNodes() {
         Map<List<String>, List<String>> nodes = new LinkedHashMap<>();
-        for (Trial trial : known.trials()) {
-            if (trial.outcome() instanceof Fails f) {
+        for (Finding finding : known.findings()) {
+            if (finding.outcome() instanceof Fails f) {
                 nodes.computeIfAbsent(
-                                List.of(trial.change().label(), f.words()), _ -> new ArrayList<>())
-                        .add(trial.node().name());
+                                List.of(finding.change().label(), f.words()),
+                                _ -> new ArrayList<>())
+                        .add(finding.node().name());
             }
         }
         return nodes;
@@ -213,7 +215,7 @@ record RehearsalCards(
                         .stream()
                         .toArray(Action[]::new);
         String why =
-                TrialText.explained(
+                StartText.explained(
                         words, plan.traits().product(), nodes, plan.nodes().getFirst().asked());
         return card(
                         before,

@@ -164,7 +164,7 @@ final class RunCards {
         String inferred = trouble.suspect().map(this::cause).orElse("");
         List<Card> cards = new ArrayList<>();
         cards.add(notRecorded());
-        cards.add(RunRecord.trials(now.view()));
+        cards.add(RunRecord.findings(now.view()));
         cards.add(
                 focusableCard("run-cause")
                         .with(TextLine.plain(whole))

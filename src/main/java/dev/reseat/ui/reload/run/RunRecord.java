@@ -41,7 +41,7 @@ final class RunRecord {
     }
 
     /// Lists what each node said in a rehearsal. Empty for other runs.
-    static Card trials(RunView view) {
+    static Card findings(RunView view) {
         Card card = Card.section("run-trials", Messages.text("reload.nodes"));
         List<Fact> nodes = new ArrayList<>();
         for (ReloadEvent event :
@@ -52,11 +52,11 @@ final class RunRecord {
                 Fact fact =
                         switch (tried.result()) {
                             case Probe.Serves _, Probe.CannotSave _ ->
-                                    trial(name, Tone.SUCCESS, "run.trial.starts", "");
+                                    finding(name, Tone.SUCCESS, "run.trial.starts", "");
                             case Probe.Down d ->
-                                    trial(name, Tone.DANGER, "run.trial.fails", d.words());
+                                    finding(name, Tone.DANGER, "run.trial.fails", d.words());
                             case Probe.CannotTell c ->
-                                    trial(name, Tone.UNKNOWN, "run.notChecked", c.why());
+                                    finding(name, Tone.UNKNOWN, "run.notChecked", c.why());
                         };
                 nodes.add(fact);
             }
@@ -64,7 +64,7 @@ final class RunRecord {
         return card.with(nodes);
     }
 
-    private static Fact trial(String node, Tone tone, String key, String why) {
+    private static Fact finding(String node, Tone tone, String key, String why) {
         return Fact.state("run-trial-" + node, node, tone, Messages.text(key), why).inWords();
     }
 }

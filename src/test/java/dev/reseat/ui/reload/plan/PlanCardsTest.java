@@ -18,7 +18,7 @@ import dev.reseat.reload.plan.Planner;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
-import dev.reseat.reload.rehearsal.TrialText;
+import dev.reseat.reload.rehearsal.StartText;
 import dev.reseat.reload.shell.CopyScript;
 import dev.reseat.session.RehearsedVersions;
 import dev.reseat.ui.kit.card.Action;
@@ -193,7 +193,7 @@ class PlanCardsTest {
         return new Planner(
                         InstantSource.fixed(SampleCluster.READ),
                         _ -> Optional.empty(),
-                        p -> TrialText.evidence(p, result.trials()))
+                        p -> StartText.evidence(p, result.findings()))
                 .plan(
                         Assessment.of(SampleCluster.reachable()),
                         choice(null, "auth/corp"),
@@ -205,7 +205,7 @@ class PlanCardsTest {
                 true,
                 false,
                 Optional.of(RehearsedVersions.begun(plan).with(result, false)),
-                result.trials(),
+                result.findings(),
                 Optional.empty());
     }
 

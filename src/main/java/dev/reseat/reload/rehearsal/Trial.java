@@ -10,12 +10,12 @@ import java.util.Set;
 /// @param standbys the standbys to ask; empty to rehearse at the only node that runs plugins
 /// @param withOwnAnswer the nodes that have answered this token themselves. Any other may redirect without a start.
 /// @param hasOptions true if a mount has options, which no trial passes on
-public record FirstTrial(
+public record Trial(
         PluginChange change,
         List<PlannedNode> standbys,
         Set<PlannedNode> withOwnAnswer,
         boolean hasOptions) {
-    public FirstTrial {
+    public Trial {
         standbys = List.copyOf(standbys);
         withOwnAnswer = Set.copyOf(withOwnAnswer);
     }

@@ -20,9 +20,9 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
+import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
-import dev.reseat.reload.rehearsal.RehearsalResult.Trial;
 import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.MountReading;
@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The requests of a trial before a plan, and what their answers mean.
-class FirstTrialRequestsTest {
+class TrialRequestsTest {
     private static final Answer DONE = new Answer.Done(204, "", "", List.of());
 
     private final FakeClock clock = new FakeClock();
@@ -47,7 +47,7 @@ class FirstTrialRequestsTest {
     private final Rehearsal rehearsal =
             new Rehearsal(cluster, Example.address("bao-0"), clock, kept, journal::begin);
 
-    FirstTrialRequestsTest() {
+    TrialRequestsTest() {
         cluster.programs((_, _) ->
                         Example.known(Example.program("docs", List.of(), Plans.NEW.sha256())))
                 .reads((_, _, _) ->
@@ -71,15 +71,15 @@ class FirstTrialRequestsTest {
 
     private List<Outcome> tryFirst(List<PlannedNode> standbys, boolean hasOptions) {
         return outcomes(
-                new FirstTrial(
+                new Trial(
                         PluginChange.of(plan).getFirst(),
                         standbys,
                         Set.copyOf(standbys),
                         hasOptions));
     }
 
-    private List<Outcome> outcomes(FirstTrial trial) {
-        return rehearsal.tryFirst(plan, trial).trials().stream().map(Trial::outcome).toList();
+    private List<Outcome> outcomes(Trial trial) {
+        return rehearsal.tryFirst(plan, trial).findings().stream().map(Finding::outcome).toList();
     }
 
     private List<Outcome> ask(boolean hasOptions) {
@@ -131,8 +131,8 @@ class FirstTrialRequestsTest {
     @Test
     void aStandbyWithoutOwnAnswerCanFailTheTrialButItsRedirectShowsNoStart() {
         List<PlannedNode> standbys = plan.nodes().subList(1, 3);
-        FirstTrial trial =
-                new FirstTrial(
+        Trial trial =
+                new Trial(
                         PluginChange.of(plan).getFirst(),
                         standbys,
                         Set.of(standbys.getFirst()),

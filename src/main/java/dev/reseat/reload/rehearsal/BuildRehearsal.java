@@ -28,7 +28,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Tries one new build on each node.
-final class BuildTrial {
+final class BuildRehearsal {
     /// The server looks for the program when it is registered, and only on the active node.
     static final String ACTIVE_FIRST = "the active node needs the program first";
 
@@ -53,7 +53,7 @@ final class BuildTrial {
     /// @param nodes all nodes that run plugins; not empty
     /// @param first the build with which the temporary mount begins
     /// @param publish receives the outcome of each node
-    BuildTrial(
+    BuildRehearsal(
             Cluster cluster,
             PluginChange change,
             PluginBuild first,
@@ -73,7 +73,7 @@ final class BuildTrial {
         return first.version();
     }
 
-    /// Looks for the programs on each node, which changes nothing there. Returns false if no trial is needed, or if one could
+    /// Looks for the programs on each node, which changes nothing there. Returns false if no rehearsal is needed, or if one could
     /// do harm.
     boolean prepare() {
         for (PlannedNode node : List.copyOf(reached)) {
@@ -100,7 +100,7 @@ final class BuildTrial {
                     firstErrors.put(node, why.words());
                 }
                 endAll(
-                        "a trial begins with %s, and on %s %s"
+                        "a rehearsal begins with %s, and on %s %s"
                                 .formatted(first.label(), node.name(), whyNot(old)));
             }
         }
@@ -314,7 +314,7 @@ final class BuildTrial {
         publish.accept(node, outcome);
     }
 
-    /// Ends the trial for all nodes that have no outcome yet.
+    /// Ends the rehearsal for all nodes that have no outcome yet.
     void endAll(String why) {
         untried.addAll(waiting);
         List.copyOf(waiting).forEach(node -> end(node, new CannotTell(why, false, cure())));

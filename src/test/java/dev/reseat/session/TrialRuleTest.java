@@ -22,10 +22,10 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.SecretValues;
-import dev.reseat.reload.rehearsal.FirstTrial;
 import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
+import dev.reseat.reload.rehearsal.Trial;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.Catalog;
@@ -50,7 +50,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// A new build is tried first wherever its failed start would take down what works, and nowhere else.
-class FirstTrialTest {
+class TrialRuleTest {
     private static final MountPath DOCS = new MountPath("docs/");
     private static final String NOT_EXECUTABLE = "fork/exec /plugins/docs: permission denied";
     private static final String OWN_FILE = "docs-2";
@@ -103,17 +103,17 @@ class FirstTrialTest {
     }
 
     /// Sends the move, and returns its trials.
-    private List<FirstTrial> tried(ClusterSnapshot cluster, PluginBuild to) {
+    private List<Trial> tried(ClusterSnapshot cluster, PluginBuild to) {
         int before = runs.tried().size();
         ReloadPlan plan = move(cluster, to);
         assertInstanceOf(StartResult.Begun.class, apply(Approval.of(plan)));
-        List<FirstTrial> tried = runs.tried().stream().skip(before).toList();
+        List<Trial> tried = runs.tried().stream().skip(before).toList();
         assertEquals(
                 !tried.isEmpty(), plan.says(Check.Code.TRIED_FIRST), "the plan names its trial");
         return tried;
     }
 
-    private static List<String> standbys(List<FirstTrial> trials) {
+    private static List<String> standbys(List<Trial> trials) {
         assertEquals(1, trials.size());
         return trials.getFirst().standbys().stream().map(PlannedNode::name).toList();
     }
@@ -172,7 +172,7 @@ class FirstTrialTest {
         ExternalMounts read =
                 new ExternalMounts(List.of(), List.of(), Map.of(), 0, Set.of(), hosts);
 
-        List<FirstTrial> trials =
+        List<Trial> trials =
                 tried(
                         cluster(BAO_2_7, Plans.OLD, OWN_FILE).withExternal(Example.known(read)),
                         Plans.NEW);
@@ -185,7 +185,7 @@ class FirstTrialTest {
 
     @Test
     void noStandbyCountsAsAnsweringItselfWhileItsMountsAreUnread() {
-        List<FirstTrial> trials =
+        List<Trial> trials =
                 tried(
                         cluster(BAO_2_7, Plans.OLD, OWN_FILE).withExternal(new Part.Awaited<>()),
                         Plans.NEW);

@@ -1,0 +1,335 @@
+package dev.reseat.reload.rehearsal;
+
+import dev.reseat.reload.Check;
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.StartEvidence;
+import dev.reseat.reload.Verdict;
+import dev.reseat.reload.plan.PluginChange;
+import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
+import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
+import dev.reseat.reload.rehearsal.RehearsalResult.Fails;
+import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
+import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
+import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
+import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
+import dev.reseat.text.OneLine;
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.OtherNodes;
+import dev.reseat.vault.PluginErrorGuide;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.snapshot.ProcessKey;
+import dev.reseat.vault.traits.Product;
+import dev.reseat.vault.traits.ServerTraits;
+import dev.reseat.vault.traits.ServerTraits.AfterFailure;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Describes where new builds start: as checks of a plan, and as the verdict of a rehearsal. Pure.
+public final class StartText {
+    /// Causes that no environment variable can mend.
+    private static final Pattern FILE =
+            Pattern.compile(
+                    "checksum|exec format|text file busy|permission denied|no such file|GLIBC|shared librar"
+                            + "|command path|plugin directory|in the catalog|not owned by|insecure permissions",
+                    Pattern.CASE_INSENSITIVE);
+
+    private static final String NO_ENVIRONMENT =
+            " It was tried without environment variables, which the catalog doesn’t reveal, and without your mounts’ options.";
+
+    private static final Pattern ENDED =
+            Pattern.compile(
+                    "unrecognized remote plugin message|plugin exited|signal: ",
+                    Pattern.CASE_INSENSITIVE);
+
+    private static final String PROCESS_LEFT =
+            " Each failed rehearsal can leave an idle process of this program there, which no API shows.";
+
+    private static final int QUOTED = 200;
+
+    /// Causes that only the program's own file can have. A plugin that misses a variable may speak of other files.
+    private static final Pattern PROGRAM_FILE =
+            Pattern.compile(
+                    "fork/exec|verifying checksum|validating the command path|error loading shared librar"
+                            + "|error while loading shared librar|not owned by my uid|has insecure permissions");
+
+    /// The kind of start decides what a failure says, and what the user does after its cure.
+    enum Kind {
+        REHEARSAL,
+        /// See [Trial]. It fails only for causes that a reload would meet too.
+        FIRST_TRIAL
+    }
+
+    private StartText() {}
+
+    /// Returns what is known about each node of a plan, and which programs of other mounts its standbys lack.
+    ///
+    /// @param rehearsed the newest rehearsal
+    /// @param asked what the nodes' catalog rows have said since
+    public static List<Finding> known(
+            ReloadPlan plan, RehearsalResult rehearsed, RehearsalResult asked) {
+        List<Finding> known = new ArrayList<>();
+        List<PluginChange> started = PluginChange.startedBy(plan);
+        for (PluginChange change : started) {
+            for (PlannedNode node : plan.nodes()) {
+                newer(find(rehearsed, change, node), find(asked, change, node))
+                        .ifPresent(known::add);
+            }
+        }
+        if (plan.mayRestartStandbys()) {
+            asked.findings().stream()
+                    .filter(t -> t.fails() && t.node().role() != NodeRole.ACTIVE)
+                    .filter(t -> !t.change().isIn(started))
+                    .forEach(known::add);
+        }
+        return known;
+    }
+
+    private static Optional<Finding> find(
+            RehearsalResult result, PluginChange change, PlannedNode node) {
+        return result.findings().stream().filter(t -> t.isAbout(change, node)).findFirst();
+    }
+
+    /// A row tells only whether the program is there. That settles nothing else about an earlier finding.
+    private static Optional<Finding> newer(Optional<Finding> tried, Optional<Finding> asked) {
+        boolean gone = asked.filter(t -> t.outcome() instanceof Missing).isPresent();
+        boolean back =
+                asked.filter(t -> t.outcome() instanceof Awaited).isPresent()
+                        && tried.filter(t -> t.outcome() instanceof Missing).isPresent();
+        return gone || back
+                ? asked
+                : tried.or(() -> asked.filter(t -> !(t.outcome() instanceof CannotTell)));
+    }
+
+    /// Returns the checks that a plan gets from what is known.
+    public static StartEvidence evidence(ReloadPlan plan, List<Finding> known) {
+        List<Check> checks = new ArrayList<>();
+        List<PluginChange> changes = PluginChange.of(plan);
+        boolean start = !changes.isEmpty();
+        List<PluginChange> started = PluginChange.startedBy(plan);
+        for (PluginChange change : started) {
+            List<Finding> findings =
+                    known.stream().filter(t -> t.change().startsAs(change)).toList();
+            long starts = findings.stream().filter(t -> t.outcome() instanceof Starts).count();
+            start &= starts == plan.nodes().size() || !changes.contains(change);
+            checks.addAll(checks(change, findings, plan.traits(), Kind.REHEARSAL));
+        }
+        if (!changes.isEmpty()) {
+            Rehearsal.objection(plan.traits())
+                    .ifPresent(why ->
+                            checks.add(new Check(Check.Level.NOTE, Check.Code.NO_REHEARSAL, why)));
+        }
+        List<String> missing =
+                known.stream()
+                        .filter(t -> !t.change().isIn(started))
+                        .map(t -> t.change().fullName() + " on " + t.node().name())
+                        .toList();
+        Set<ProcessKey> notPermitted =
+                known.stream()
+                        .filter(Finding::needsChmod)
+                        .map(Finding::change)
+                        .map(c -> new ProcessKey(c.type(), c.plugin(), c.from().version()))
+                        .collect(Collectors.toSet());
+        return new StartEvidence(checks, start, missing, Map.of(), notPermitted);
+    }
+
+    /// Returns the verdict of a rehearsal of one build.
+    ///
+    /// @param left why something is still on the server, as a sentence; empty if nothing is
+    static Verdict verdict(
+            PluginChange change,
+            List<Finding> findings,
+            ServerTraits traits,
+            Kind kind,
+            String left) {
+        List<Check> checks = checks(change, findings, traits, kind);
+        long failed = findings.stream().filter(Finding::fails).count();
+        Verdict.Word word =
+                failed == findings.size()
+                        ? Verdict.Word.FAILED
+                        : failed > 0
+                                ? Verdict.Word.PARTIAL
+                                : findings.stream().allMatch(t -> t.outcome() instanceof Starts)
+                                        ? Verdict.Word.VERIFIED
+                                        : Verdict.Word.UNKNOWN;
+        String beside =
+                String.join(
+                        " ",
+                        Stream.concat(checks.stream().skip(1).map(Check::text), Stream.of(left))
+                                .filter(s -> !s.isEmpty())
+                                .toList());
+        return new Verdict(word, checks.getFirst().text(), beside);
+    }
+
+    /// Returns the outcome as an event keeps it. Empty for a node that wasn't tried yet.
+    static Optional<Probe> probe(Outcome outcome) {
+        return switch (outcome) {
+            case Awaited _ -> Optional.empty();
+            case Starts _ -> Optional.of(new Probe.Serves());
+            case Fails f -> Optional.of(new Probe.Down(0, f.words()));
+            case CannotTell c -> Optional.of(new Probe.CannotTell(c.why()));
+        };
+    }
+
+    /// Returns one check for all nodes with the same result, worst first.
+    static List<Check> checks(
+            PluginChange change, List<Finding> findings, ServerTraits traits, Kind kind) {
+        String build = change.label();
+        Map<String, List<Finding>> fails = new LinkedHashMap<>();
+        Map<String, List<Finding>> unknown = new LinkedHashMap<>();
+        List<Finding> starts = new ArrayList<>();
+        for (Finding t : findings) {
+            switch (t.outcome()) {
+                case Awaited _ -> {}
+                case Starts _ -> starts.add(t);
+                case Fails f -> add(fails, cause(f, List.of(), t, traits, kind), t);
+                case CannotTell c -> add(unknown, c.explanation(), t);
+            }
+        }
+        List<Check> checks = new ArrayList<>();
+        String harm =
+                change.type() == PluginType.DATABASE
+                        ? ", so no connection can open with it there. "
+                        : traits.afterFailure() == AfterFailure.STAYS_DEAD
+                                ? ", so a reload would take its mounts down there. "
+                                : ". ";
+        OtherNodes others = new OtherNodes();
+        fails.values()
+                .forEach(at -> {
+                    Finding first = at.getFirst();
+                    List<String> nodes = at.stream().map(t -> t.node().name()).toList();
+                    Fails failure = (Fails) first.outcome();
+                    String why =
+                            others.once(
+                                    failure.words(), cause(failure, nodes, first, traits, kind));
+                    String text =
+                            build
+                                    + " doesn’t start on "
+                                    + names(at)
+                                    + harm
+                                    + crash(change, at, traits)
+                                    + why;
+                    checks.add(check(Check.Level.WARNING, Check.Code.FAILS_ON_NODE, text, at));
+                });
+        unknown.forEach((why, at) ->
+                checks.add(
+                        check(
+                                Check.Level.WARNING,
+                                Check.Code.START_UNKNOWN,
+                                "It’s unknown whether %s starts on %s: %s"
+                                        .formatted(build, names(at), why),
+                                at)));
+        if (!starts.isEmpty()) {
+            // A question to the standbys leaves the active node out.
+            boolean all =
+                    kind == Kind.REHEARSAL && starts.size() == findings.size() && starts.size() > 1;
+            String where = all ? "all " + Plurals.of(starts.size(), "node") : names(starts);
+            checks.add(
+                    check(
+                            Check.Level.PASS,
+                            Check.Code.STARTS_ON_NODES,
+                            build + " starts on " + where + ".",
+                            starts));
+        }
+        return checks;
+    }
+
+    private static String cause(
+            Fails failure, List<String> nodes, Finding at, ServerTraits traits, Kind kind) {
+        return explained(failure.words(), traits.product(), nodes, at.node().asked(), kind)
+                + (mayLeaveProcess(failure.words()) ? PROCESS_LEFT : "");
+    }
+
+    /// Names the standbys that such a mount can crash. Empty if there is none.
+    private static String crash(PluginChange change, List<Finding> failed, ServerTraits traits) {
+        List<Finding> standbys =
+                failed.stream().filter(t -> t.node().role() != NodeRole.ACTIVE).toList();
+        return traits.standbysCanCrash()
+                        && change.type() != PluginType.DATABASE
+                        && !standbys.isEmpty()
+                ? "A write to them can then crash %s. ".formatted(names(standbys))
+                : "";
+    }
+
+    private static Check check(Check.Level level, Check.Code code, String text, List<Finding> at) {
+        List<String> nodes = at.stream().map(t -> t.node().name()).toList();
+        return new Check(level, code, nodes, text, "").foundBy(at.getFirst().run());
+    }
+
+    private static void add(Map<String, List<Finding>> to, String why, Finding finding) {
+        to.computeIfAbsent(why, _ -> new ArrayList<>()).add(finding);
+    }
+
+    private static String names(List<Finding> at) {
+        return Plurals.some(at.stream().map(t -> t.node().name()).toList());
+    }
+
+    static boolean aboutFile(String words) {
+        return FILE.matcher(words).find() || PluginErrorGuide.wrongSum(words);
+    }
+
+    /// Returns true if the file is at fault beyond doubt, so that a plan may be refused for it.
+    static boolean faultOfFile(String words) {
+        return PluginErrorGuide.lacksProgram(words)
+                || PluginErrorGuide.wrongSum(words)
+                || PluginErrorGuide.notPermitted(words)
+                || PROGRAM_FILE.matcher(words).find();
+    }
+
+    /// Returns true if the program may have started, and failed only while it made its backend.
+    private static boolean mayLeaveProcess(String words) {
+        return !aboutFile(words) && !ENDED.matcher(words).find();
+    }
+
+    /// Returns the sentences that qualify some failed starts, each once.
+    static List<String> caveats(Collection<String> errors) {
+        List<String> sentences = new ArrayList<>();
+        if (!errors.stream().allMatch(StartText::aboutFile)) {
+            sentences.add(NO_ENVIRONMENT.strip());
+        }
+        if (errors.stream().anyMatch(StartText::mayLeaveProcess)) {
+            sentences.add(PROCESS_LEFT.strip());
+        }
+        return sentences;
+    }
+
+    static String shortened(String words) {
+        String flat = OneLine.of(words);
+        return flat.length() > QUOTED ? flat.substring(0, QUOTED) + "…" : flat;
+    }
+
+    /// Explains a server's words, or quotes their beginning.
+    public static String explained(
+            String words, Product product, List<String> nodes, NodeAddress node) {
+        return explained(words, product, nodes, node, Kind.REHEARSAL);
+    }
+
+    private static String explained(
+            String words, Product product, List<String> nodes, NodeAddress node, Kind kind) {
+        String quoted = shortened(words);
+        String says = "The server says: " + quoted + (quoted.matches(".*[.!?…]") ? "" : ".");
+        String caveat = aboutFile(words) || kind == Kind.FIRST_TRIAL ? "" : NO_ENVIRONMENT;
+        return PluginErrorGuide.explain(
+                        words,
+                        product,
+                        nodes,
+                        node,
+                        Optional.empty(),
+                        kind == Kind.REHEARSAL
+                                ? PluginErrorGuide.Request.REHEARSAL
+                                : PluginErrorGuide.Request.TRIAL)
+                .map(advice -> advice.sentences() + caveat)
+                .orElse(OtherNodes.addTo(says + caveat));
+    }
+}
