@@ -36,9 +36,10 @@ import dev.reseat.reload.execute.Runner;
 import dev.reseat.reload.memory.NextConnectionMove;
 import dev.reseat.reload.memory.NextStep;
 import dev.reseat.reload.plan.Planner;
+import dev.reseat.reload.rehearsal.Leftovers;
 import dev.reseat.reload.rehearsal.Rehearsal;
+import dev.reseat.reload.rehearsal.TrialRunner;
 import dev.reseat.session.Runs;
-import dev.reseat.session.Session;
 import dev.reseat.tunnel.AskPassProgram;
 import dev.reseat.tunnel.ChildProcesses;
 import dev.reseat.vault.Cluster;
@@ -236,7 +237,12 @@ class ArchitectureTest {
                         .that()
                         .resideOutsideOfPackage("dev.reseat.session..")
                         .and()
-                        .doNotBelongToAnyOf(Planner.class, Runner.class, Rehearsal.class)
+                        .doNotBelongToAnyOf(
+                                Planner.class,
+                                Runner.class,
+                                Rehearsal.class,
+                                TrialRunner.class,
+                                Leftovers.class)
                         .should()
                         .accessTargetWhere(
                                 target(
@@ -244,14 +250,16 @@ class ArchitectureTest {
                                                         belongToAnyOf(
                                                                         Planner.class,
                                                                         Runner.class,
-                                                                        Rehearsal.class)
+                                                                        Rehearsal.class,
+                                                                        TrialRunner.class,
+                                                                        Leftovers.class)
                                                                 .and(TOP_LEVEL_CLASSES)))
                                         .and(target(name("<init>"))))
                         .because("each of these can change a server without asking the rules"));
         holds(
                 noClasses()
                         .that()
-                        .doNotHaveFullyQualifiedName(Session.class.getName())
+                        .haveNameNotMatching("dev.reseat.session.(Session|PlanTrials)")
                         .should()
                         .accessTargetWhere(
                                 target(owner(assignableTo(Runs.class)))

@@ -65,6 +65,7 @@ final class ApprovalOptions {
         static final List<String> ALL =
                 Stream.concat(Approval.RISKS.stream(), Stream.of(HistoryCheck.Code.values()))
                         .map(Enum::name)
+                        .distinct()
                         .toList();
 
         @Override

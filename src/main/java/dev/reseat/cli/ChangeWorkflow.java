@@ -39,6 +39,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
@@ -292,6 +293,7 @@ final class ChangeWorkflow {
             session.readForPlan();
         }
         Approval approval = options.of(plan, name);
+        AtomicBoolean toAnnounce = new AtomicBoolean(plan.says(Check.Code.TRIED_FIRST));
         RunProgress progress = new RunProgress(out);
         Runnable suspendable =
                 cluster().logsAllowed() ? call.signals().whileReadingLogs() : () -> {};
@@ -303,22 +305,19 @@ final class ChangeWorkflow {
                             options.yes ? approval.unreviewed() : approval,
                             secrets,
                             progress::add,
-                            this::beginTrial,
+                            () -> beginTrial(toAnnounce),
                             call.signals()::beginChange)) {
                         case Refusal refusal -> {
                             boolean newRisk = refusal.code() == Refusal.Code.RISK_NOT_ACCEPTED;
                             ReloadPlan refused = newRisk ? session.plan(choice) : plan;
-                            throw refused(refusal, session.despiteTrial(refused).orElse(refused));
+                            refused = session.despiteTrial(refused).orElse(refused);
+                            printOpenTrial(refused, approval.plan());
+                            throw refused(refusal, refused);
                         }
                         case StartResult.Begun started -> started;
                     };
             call.signals().follow(begun);
-            PlanText.rehearsed(
-                    begun.progress().run().plan().checks().stream()
-                            .filter(c -> c.code() == Check.Code.TRIAL_OPEN)
-                            .filter(c -> !approval.plan().checks().contains(c))
-                            .toList(),
-                    out);
+            printOpenTrial(begun.progress().run().plan(), approval.plan());
             events = progress.follow(begun);
         } finally {
             suspendable.run();
@@ -326,12 +325,22 @@ final class ChangeWorkflow {
         return new Ended(begun.progress(), events);
     }
 
-    private boolean beginTrial() {
+    private boolean beginTrial(AtomicBoolean toAnnounce) {
         boolean wanted = call.signals().beginChange();
-        if (wanted) {
+        if (wanted && toAnnounce.getAndSet(false)) {
             out.say("Trying the build first…");
         }
         return wanted;
+    }
+
+    /// Prints what a trial has left open, which the reviewed plan couldn't know.
+    private void printOpenTrial(ReloadPlan tried, ReloadPlan reviewed) {
+        PlanText.rehearsed(
+                tried.checks().stream()
+                        .filter(c ->
+                                c.code() == Check.Code.TRIAL_OPEN && !reviewed.checks().contains(c))
+                        .toList(),
+                out);
     }
 
     /// Prints the steps after the failed run that a blocked plan was to repair, so that `--accept` isn't the only advice.

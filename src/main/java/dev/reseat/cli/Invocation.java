@@ -106,6 +106,15 @@ final class Invocation implements AutoCloseable {
         }
     }
 
+    private static String leftover(TemporaryMount left) {
+        if (left.onlyInCatalog()) {
+            return "A trial may have left %s in the catalog. The window and the next command that changes this cluster remove it."
+                    .formatted(left.name());
+        }
+        return "A rehearsal has left the mount %s. The window and the next command that changes this cluster remove it. They must connect to its namespace. If only a standby has it, they wait for the next failover."
+                .formatted(left.name());
+    }
+
     CommandEnvironment environment() {
         return environment;
     }
@@ -229,10 +238,7 @@ final class Invocation implements AutoCloseable {
         runs.awaitConnected();
         temporaryMounts.all().stream()
                 .filter(m -> m.isOn(connection.address(), connection.cluster()))
-                .forEach(m ->
-                        output.note(
-                                "A rehearsal has left the mount %s. The window and the next command that changes this cluster remove it. They must connect to its namespace. If only a standby has it, they wait for the next failover."
-                                        .formatted(m.name())));
+                .forEach(m -> output.note(leftover(m)));
         return session;
     }
 

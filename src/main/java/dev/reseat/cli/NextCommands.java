@@ -220,7 +220,8 @@ record NextCommands(
             }
             out.say("  " + next.command().text());
             next.overrides()
-                    .forEach(code -> out.say("  %s, add: --accept %s".formatted(when(code), code)));
+                    .forEach(code ->
+                            out.say("  %s, add: --accept %s".formatted(when(code), code.code())));
             ObjectNode one =
                     listed.addObject()
                             .put("kind", next.kind())
@@ -228,7 +229,7 @@ record NextCommands(
                             .put("command", next.command().text());
             next.command().arguments().forEach(one.putArray("arguments")::add);
             next.overrides().stream()
-                    .map(NeededOverride::name)
+                    .map(NeededOverride::code)
                     .forEach(one.putArray("accept")::add);
             ArrayNode before = one.putArray("before");
             for (ManualStep act : next.before()) {
@@ -248,6 +249,7 @@ record NextCommands(
             case STANDBY_MAY_RESTART -> "To go on without the missing files";
             case CONNECTIONS_REOPEN -> "Once the databases have room";
             case REHEARSAL_UNCLEAR -> "Once the sums agree on each node";
+            case NEEDS_VARIABLES -> "If this build fails its trial for lack of its variables too";
         };
     }
 

@@ -337,9 +337,9 @@ final class MarkdownReport {
                 + ", answered "
                 + time.format(r.at())
                 + ": "
-                + (r.expectedRedirect(run.plan())
-                        ? "status " + EventText.EXPECTED_REDIRECT + "."
-                        : ended(r.answer()));
+                + r.expected(plan)
+                        .map(status -> "status " + status + ".")
+                        .orElseGet(() -> ended(r.answer()));
     }
 
     private void otherMounts() {
@@ -443,6 +443,9 @@ final class MarkdownReport {
         if (plan.steps().stream().anyMatch(this::sentWithoutId)) {
             out.paragraph(FIND);
         }
+        plan.checks().stream()
+                .filter(check -> check.code() == Check.Code.TRIAL_REQUEST)
+                .forEach(check -> out.item("Trial: " + words(check.text())));
         for (Step step : plan.steps()) {
             Instant at = sent.get(step.number());
             StepState state = run.steps().get(step.number());
@@ -575,6 +578,9 @@ final class MarkdownReport {
         if (!plan.checks().isEmpty()) {
             out.heading(2, "Checks before the " + (plan.mounts().isEmpty() ? "change" : "reload"));
             for (Check check : plan.checks()) {
+                if (check.code() == Check.Code.TRIAL_REQUEST) {
+                    continue;
+                }
                 String level = check.level().name().toLowerCase(Locale.ROOT);
                 out.item(level + ": " + words(check.text()) + rehearsal(check));
             }

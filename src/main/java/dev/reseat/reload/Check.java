@@ -32,7 +32,8 @@ public record Check(
                     Code.CLUSTER_MAY_STOP,
                     Code.STANDBY_MAY_RESTART,
                     Code.SUCCESSOR_CANNOT_START,
-                    Code.CONNECTIONS_REOPEN);
+                    Code.CONNECTIONS_REOPEN,
+                    Code.REHEARSAL_UNCLEAR);
 
     /// Decides the color of a check, in the window and in a terminal.
     public enum Level {
@@ -143,8 +144,15 @@ public record Check(
         REHEARSAL_CANNOT_BEGIN,
         /// A build is tried before the plan changes anything.
         TRIED_FIRST,
+        /// The active node's file is checked before the plan changes anything.
+        FILE_CHECKED_FIRST,
         /// Such a trial can't be made, has no result, or has left something. The plan goes ahead.
         TRIAL_OPEN,
+        /// A result of a trial that asks nothing of the user.
+        TRIAL_RESULT,
+        TRIAL_REQUEST,
+        /// A build has failed a trial that lacks its variables. The plan is sent only if the user overrides this, and then has a note.
+        REHEARSAL_UNCLEAR,
 
         // The history
         /// A version that the plan starts has failed before. The user needn't accept that.
@@ -288,6 +296,11 @@ public record Check(
                 || code == Code.STARTS_LATER
                 || code == Code.FILE_UNCHECKED
                 || code == Code.AWAITS_RESTART;
+    }
+
+    /// Returns true if it says what is tried or checked before the plan changes anything.
+    public boolean announcesTrial() {
+        return code == Code.TRIED_FIRST || code == Code.FILE_CHECKED_FIRST;
     }
 
     /// Returns true if it only reminds of a restart, which the user has most likely done.

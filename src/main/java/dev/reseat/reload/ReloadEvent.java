@@ -1,5 +1,6 @@
 package dev.reseat.reload;
 
+import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Probe;
@@ -8,9 +9,11 @@ import dev.reseat.vault.answer.TestResult;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.TemporaryName;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// One action or observation in a run. The plan and these events describe a run completely. Sort them by [#number()], never
@@ -218,23 +221,40 @@ public sealed interface ReloadEvent {
     record Requesting(long number, Instant at, NodeAddress asked, String request)
             implements ReloadEvent {}
 
-    /// A request of a rehearsal, or one that opens a database connection, with its answer. Its body isn't recorded, because a
+    /// A request of a rehearsal or trial, or one that opens a database connection, with its answer. Its body isn't recorded, because a
     /// plugin's arguments can be secret.
     ///
     /// @param request method and path
     record Requested(long number, Instant at, NodeAddress asked, String request, Answer answer)
             implements ReloadEvent {
-        /// Returns true for the redirect that a rehearsal expects when it sends a standby the request for its mount.
-        public boolean expectedRedirect(ReloadPlan plan) {
-            return plan.choice().target() instanceof ReloadTarget.Rehearsal rehearsal
-                    && (request + "/").endsWith(rehearsal.mount().value())
-                    && !asked.equals(PlannedNode.activeOf(plan.nodes()).asked())
-                    && answer instanceof Answer.Refused refused
-                    && refused.redirected();
+        /// Describes an answer that looks like a failure, although a rehearsal or trial has hoped for it. Empty for any other.
+        public Optional<String> expected(ReloadPlan plan) {
+            if (!(plan.choice().target() instanceof ReloadTarget.Rehearsal rehearsal)) {
+                return Optional.empty();
+            }
+            boolean ownName = (request + "/").endsWith(rehearsal.mount().value());
+            boolean atStandby = !asked.equals(PlannedNode.activeOf(plan.nodes()).asked());
+            if (atStandby && answer instanceof Answer.Refused refused && refused.redirected()) {
+                if (rehearsal.trial()) {
+                    return Optional.of("307, as expected");
+                }
+                return ownName
+                        ? Optional.of("307, so the running build starts there")
+                        : Optional.empty();
+            }
+            boolean checksFile =
+                    TemporaryName.of(rehearsal.mount()).equals(Optional.of(TemporaryName.QUESTION))
+                            && !atStandby;
+            if (checksFile
+                    && answer instanceof Answer.Failed failed
+                    && PluginErrorGuide.programEnded(failed.words())) {
+                return Optional.of(failed.status() + ", so its file is right");
+            }
+            return Optional.empty();
         }
     }
 
-    /// The result of a rehearsal at a node.
+    /// The result of a rehearsal or trial at a node.
     ///
     /// @param node index into [ReloadPlan#nodes()]
     record Tried(long number, Instant at, int node, Probe result) implements ReloadEvent {}

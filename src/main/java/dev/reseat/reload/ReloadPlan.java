@@ -365,6 +365,10 @@ public record ReloadPlan(
         return checks.stream().filter(c -> c.code() == Check.Code.UNSEEN_NODES).toList();
     }
 
+    public boolean announcesTrial() {
+        return checks.stream().anyMatch(Check::announcesTrial);
+    }
+
     public boolean says(Check.Code code) {
         return checks.stream().anyMatch(c -> c.code() == code);
     }

@@ -3,6 +3,7 @@ package dev.reseat.reload;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.plugins.TemporaryName;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -137,10 +138,17 @@ public sealed interface ReloadTarget {
     /// The active node, which steps down so that another one takes over. Reloads nothing.
     record ActiveNode() implements ReloadTarget {}
 
-    /// A new version of a plugin, tried at a mount that exists only for this. Reloads none of the user's mounts.
+    /// A new version of a plugin, which a rehearsal or a trial starts. Reloads none of the user's mounts.
     ///
     /// @param name the plugin's
-    /// @param mount the temporary mount
+    /// @param mount has the [TemporaryName], also if no mount is made
     record Rehearsal(PluginType type, String name, PluginBuild build, MountPath mount)
-            implements ReloadTarget {}
+            implements ReloadTarget {
+        /// Returns true for the trial before a plan, and false for a rehearsal that the user has asked for.
+        public boolean trial() {
+            return TemporaryName.of(mount)
+                    .filter(kind -> kind != TemporaryName.REHEARSAL)
+                    .isPresent();
+        }
+    }
 }

@@ -18,7 +18,11 @@ public final class RunName {
             case ReloadTarget.OfMounts _ when plan.mounts().isEmpty() -> "no mounts";
             case ReloadTarget.OfPlugin _, ReloadTarget.OfMounts _ ->
                     plugins(plan, m -> version(m.expectation())) + ": " + mounts(plan);
-            case ReloadTarget.Rehearsal r -> "Rehearsal of " + r.name() + " " + r.build().label();
+            case ReloadTarget.Rehearsal r ->
+                    (r.trial() ? "Trial of " : "Rehearsal of ")
+                            + r.name()
+                            + " "
+                            + r.build().label();
             case ReloadTarget.CatalogEntry e ->
                     (e.removes() ? "Removal of " : "Registration of ") + e.label();
             case ReloadTarget.Connections c -> c.plugin() + " " + c.label() + ": " + connections(c);

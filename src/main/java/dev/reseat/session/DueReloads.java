@@ -43,6 +43,7 @@ public final class DueReloads {
 
     static Stream<Assessed> due(Assessment now) {
         return now.mounts().stream()
-                .filter(a -> a.due() && !a.mount().singleton() && !now.onlyRestartHelps(a));
+                .filter(a -> a.due() && !a.mount().singleton() && !now.onlyRestartHelps(a))
+                .filter(a -> !a.mount().path().temporary());
     }
 }

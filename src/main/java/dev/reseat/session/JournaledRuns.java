@@ -19,11 +19,15 @@ import dev.reseat.reload.journal.TouchedItem;
 import dev.reseat.reload.memory.Ledger;
 import dev.reseat.reload.memory.RunSeries;
 import dev.reseat.reload.plan.PluginChange;
+import dev.reseat.reload.rehearsal.Leftovers;
 import dev.reseat.reload.rehearsal.ProgramRow;
 import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.reload.rehearsal.RehearsalResult;
+import dev.reseat.reload.rehearsal.RehearsalTurns;
 import dev.reseat.reload.rehearsal.TemporaryMounts;
 import dev.reseat.reload.rehearsal.Trial;
+import dev.reseat.reload.rehearsal.TrialResult;
+import dev.reseat.reload.rehearsal.TrialRunner;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.ReloadResults;
@@ -39,18 +43,19 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Runs plans for all sessions and records them. Opens the journal on first use, so that it doesn't delay the window.
 public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
-    private static final Duration REHEARSAL_ENDS = Duration.ofSeconds(20);
+    /// Limits the wait for an earlier trial, which the user has canceled.
+    private static final Duration TRIAL_ENDS = Duration.ofSeconds(5);
+
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
 
     private static final System.Logger LOG = System.getLogger(JournaledRuns.class.getName());
 
@@ -61,7 +66,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     private final RunClock clock;
     private final Executor threads;
     private final TemporaryMounts temporaryMounts;
-    private final Semaphore rehearsing = new Semaphore(1);
+    private final RehearsalTurns turns = new RehearsalTurns();
     private final List<Begun> begun = new CopyOnWriteArrayList<>();
     private final Object starting = new Object();
     private final RunMemory memory = new RunMemory();
@@ -172,7 +177,15 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
             try {
                 recallUnsaved(on);
                 if (!temporaryMounts.all().isEmpty() && on.unmarked().isEmpty()) {
-                    withRehearsal(on, Rehearsal::removeLeftovers);
+                    Leftovers leftovers =
+                            new Leftovers(on.cluster(), on.address(), clock, temporaryMounts);
+                    inTurn(
+                            on,
+                            turns.take(on.site()),
+                            () -> {
+                                leftovers.removeAll();
+                                return true;
+                            });
                 }
             } finally {
                 done.complete(null);
@@ -196,70 +209,62 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     public RehearsalResult rehearse(
             Connection on, ReloadPlan plan, Consumer<RehearsalResult> publish) {
         // The other one's request may never end, and must not be cut.
-        if (rehearsing()) {
+        RehearsalTurns.Turn turn = turns.tryTake(on.site()).orElse(null);
+        if (turn == null) {
             return new RehearsalResult(
                     List.of(),
                     "Nothing was tried, because another rehearsal is still waiting for its server. Try again when that has answered or restarted.");
         }
         Predicate<PluginChange> hasVariables = change -> hasVariables(plan.origin().site(), change);
-        return withRehearsal(on, r -> r.run(plan, hasVariables, publish));
+        Rehearsal rehearsal =
+                new Rehearsal(
+                        on.cluster(),
+                        on.address(),
+                        clock,
+                        temporaryMounts,
+                        own -> journal().begin(own));
+        return inTurn(on, turn, () -> rehearsal.run(plan, hasVariables, publish))
+                .orElse(RehearsalResult.NONE);
     }
 
     @Override
-    public RehearsalResult tryFirst(Connection on, ReloadPlan plan, Trial trial) {
-        if (!awaitRehearsal()) {
-            return new RehearsalResult(
-                    List.of(),
-                    "Nothing was tried first, because a rehearsal is still waiting for its server.");
+    public Optional<List<TrialResult>> tryFirst(
+            Connection on, ReloadPlan plan, List<Trial> trials) {
+        Duration until = clock.elapsed().plus(TRIAL_ENDS);
+        Optional<RehearsalTurns.Turn> turn = turns.tryTakeAfterResults(on.site());
+        while (turn.isEmpty() && clock.elapsed().compareTo(until) < 0) {
+            clock.pause(BETWEEN_LOOKS);
+            turn = turns.tryTakeAfterResults(on.site());
         }
-        return withRehearsal(on, r -> r.tryFirst(plan, trial));
+        TrialRunner runner =
+                new TrialRunner(
+                        on.cluster(),
+                        on.address(),
+                        clock,
+                        temporaryMounts,
+                        own -> journal().begin(own));
+        return turn.map(mine -> inTurn(on, mine, () -> runner.run(plan, trials)).orElse(List.of()));
     }
 
-    /// Waits for the end of the last trial, which follows its result. Returns false if one of its requests stays open.
-    private boolean awaitRehearsal() {
-        try {
-            if (!rehearsing.tryAcquire(REHEARSAL_ENDS.toMillis(), TimeUnit.MILLISECONDS)) {
-                return false;
-            }
-            rehearsing.release();
-            return true;
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
-    /// One at a time, so that no rehearsal removes the temporary mount of another. Keeps the connection open
-    /// to the end, also if the user disconnects. Does nothing if that has happened already.
-    RehearsalResult withRehearsal(Connection on, Function<Rehearsal, RehearsalResult> work) {
-        rehearsing.acquireUninterruptibly();
+    /// Keeps the connection open to the end, also if the user disconnects. Returns empty if that has happened already.
+    private <T> Optional<T> inTurn(Connection on, RehearsalTurns.Turn turn, Supplier<T> work) {
         Cluster.@Nullable Hold hold = finishing ? null : on.cluster().hold().orElse(null);
         if (hold == null) {
-            rehearsing.release();
-            return RehearsalResult.NONE;
+            turn.close();
+            return Optional.empty();
         }
         try {
-            return work.apply(
-                    new Rehearsal(
-                            on.cluster(),
-                            on.address(),
-                            clock,
-                            temporaryMounts,
-                            plan -> journal().begin(plan)));
+            return Optional.of(work.get());
         } finally {
+            turn.gotResult();
             // After a long silence the request is still open, but the user needn't wait for it.
             threads.execute(() -> {
-                try (hold) {
+                try (turn;
+                        hold) {
                     on.cluster().awaitReloads();
-                } finally {
-                    rehearsing.release();
                 }
             });
         }
-    }
-
-    private boolean rehearsing() {
-        return rehearsing.availablePermits() == 0;
     }
 
     /// Tells a new connection which mounts couldn't save after their reloads.
@@ -496,7 +501,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
 
     /// Returns true if a request may be in flight, or its connection is still open.
     public boolean busy() {
-        return rehearsing() || begun.stream().anyMatch(b -> !b.over.isDone());
+        return turns.any() || begun.stream().anyMatch(b -> !b.over.isDone());
     }
 
     /// Follows runs that no window shows any more. [#ended(ReloadRun)] adds the verdict.
@@ -535,8 +540,7 @@ public final class JournaledRuns implements Runs, RunHistory, AutoCloseable {
     /// Blocks until no run or rehearsal is going on, with no time limit.
     public void awaitAll() {
         begun.forEach(b -> b.over.join());
-        rehearsing.acquireUninterruptibly();
-        rehearsing.release();
+        turns.awaitNone();
     }
 
     /// Prevents new runs, stops every run after its current step, and waits without a time limit until all have ended. The next

@@ -5,6 +5,7 @@ import dev.reseat.reload.journal.Journal;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.journal.TouchedItem;
 import dev.reseat.reload.plan.PluginChange;
+import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.verdict.StartResults;
@@ -27,14 +28,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Ends a rehearsal's wrong sum or missing file on each node where that build has started since. A mount that joins a running
 /// process doesn't read the file, so that is no start. A wrong sum also ends where the running build has failed on the sum
-/// of the same file. Asks no server. Thread-safe.
+/// of the same file. A good result ends where Reseat has started another build from that file. Asks no server. Thread-safe.
 final class LaterStarts {
     private final Site site;
     private final Instant rehearsed;
     private final List<Finding> failed;
+    private final List<Finding> good;
     private final Map<Plugin, List<Plugin>> sharedFiles;
     private final Set<Finding> ended = ConcurrentHashMap.newKeySet();
     private final Map<Finding, NoProcess> noProcess = new HashMap<>();
@@ -51,6 +54,10 @@ final class LaterStarts {
         this.site = site;
         this.rehearsed = rehearsed;
         this.failed = findings.stream().filter(Finding::blamesFile).toList();
+        this.good =
+                findings.stream()
+                        .filter(f -> f.outcome() instanceof RehearsalResult.Starts)
+                        .toList();
         this.sharedFiles = shown.catalog().known().map(Catalog::sharedFiles).orElse(Map.of());
         failed.forEach(finding -> see(finding, shown, rehearsed));
     }
@@ -62,15 +69,37 @@ final class LaterStarts {
 
     /// Looks for starts in a snapshot and in the history. Blocks.
     synchronized void update(Connection on, ClusterSnapshot now, Runs runs) {
-        if (ended.containsAll(failed) || !site.isSameCluster(on.site(now))) {
+        Map<Plugin, List<Plugin>> shared =
+                now.catalog().known().map(Catalog::sharedFiles).orElse(Map.of());
+        List<PluginChange> open =
+                Stream.concat(
+                                failed.stream(),
+                                good.stream().filter(f -> !rivals(f.change(), shared).isEmpty()))
+                        .filter(finding -> !ended(finding))
+                        .map(Finding::change)
+                        .distinct()
+                        .toList();
+        if (open.isEmpty() || !site.isSameCluster(on.site(now))) {
             return;
         }
         if (now.begunAt().isAfter(rehearsed)) {
             failed.forEach(finding -> see(finding, now, now.begunAt()));
         }
-        for (PluginChange build : failed.stream().map(Finding::change).distinct().toList()) {
-            runs.history().ifPresent(history -> search(history, on, build));
+        for (PluginChange build : open) {
+            runs.history().ifPresent(history -> search(history, on, build, shared));
         }
+    }
+
+    /// Lists the other builds that are registered with the file of a new one.
+    private static List<PluginBuild> rivals(PluginChange change, Map<Plugin, List<Plugin>> shared) {
+        return shared.entrySet().stream()
+                .filter(e ->
+                        e.getKey().type() == change.type()
+                                && e.getKey().name().equals(change.plugin())
+                                && e.getKey().build().equals(change.to()))
+                .flatMap(e -> e.getValue().stream().map(Plugin::build))
+                .filter(build -> !build.sha256().equals(change.to().sha256()))
+                .toList();
     }
 
     /// A snapshot also shows the starts that Reseat hasn't made.
@@ -122,7 +151,11 @@ final class LaterStarts {
         return row.running().equals(build) && row.down().isEmpty() && row.unanswered().isEmpty();
     }
 
-    private void search(RunHistory history, Connection on, PluginChange build) {
+    private void search(
+            RunHistory history,
+            Connection on,
+            PluginChange build,
+            Map<Plugin, List<Plugin>> shared) {
         TouchedItem plugin =
                 TouchedItem.plugin(on.address().value(), build.type(), build.plugin())
                         .in(on.where().context());
@@ -134,7 +167,7 @@ final class LaterStarts {
                     history.runs(List.of(row))
                             .forEach(run -> {
                                 searched.add(row.run());
-                                see(run, row.begunAt());
+                                see(run, row.begunAt(), shared);
                             });
                 }
             }
@@ -143,8 +176,15 @@ final class LaterStarts {
         }
     }
 
-    private void see(ReloadRun run, Instant begun) {
+    private void see(ReloadRun run, Instant begun, Map<Plugin, List<Plugin>> shared) {
         for (FileStart start : StartResults.of(run)) {
+            for (Finding finding : good) {
+                if (isAtPlaceOf(start, finding)
+                        && start.ran()
+                        && rivals(finding.change(), shared).contains(start.build())) {
+                    ended.add(finding);
+                }
+            }
             for (Finding finding : failed) {
                 if (isAtPlaceOf(start, finding)
                         && (started(finding, start, run, begun) || replaced(finding, start))) {
@@ -174,13 +214,6 @@ final class LaterStarts {
         return finding.failsOnSum()
                 && !start.ran()
                 && start.build().equals(change.from())
-                && !change.from().sha256().equals(change.to().sha256())
-                && sharedFiles.values().stream()
-                        .filter(rows ->
-                                rows.getFirst().type() == change.type()
-                                        && rows.getFirst().name().equals(change.plugin()))
-                        .map(rows -> rows.stream().map(Plugin::build).toList())
-                        .anyMatch(
-                                builds -> builds.containsAll(List.of(change.from(), change.to())));
+                && rivals(change, sharedFiles).contains(change.from());
     }
 }

@@ -9,6 +9,9 @@ public record Refusal(Code code, String why) implements StartResult {
                     Code.CLOSED,
                     "Nothing was sent, because the connection has ended. Sign in again.");
 
+    static final Refusal WITHDRAWN =
+            new Refusal(Code.WITHDRAWN, "Nothing was sent, because you canceled.");
+
     public enum Code {
         READ_ONLY,
         /// The saved connections can't be read, so the cluster may be production or read-only.
@@ -23,6 +26,7 @@ public record Refusal(Code code, String why) implements StartResult {
         RISK_NOT_ACCEPTED,
         /// The same choice gives another plan than the reviewed one.
         CHANGED,
+        /// An earlier rehearsal or trial has no result yet.
         REHEARSAL_RUNS,
         /// The user canceled while the plan was checked.
         WITHDRAWN,

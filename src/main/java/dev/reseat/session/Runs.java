@@ -11,6 +11,7 @@ import dev.reseat.reload.memory.RunSeries;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.Trial;
+import dev.reseat.reload.rehearsal.TrialResult;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.address.Site;
@@ -64,8 +65,10 @@ public interface Runs {
     /// @return no findings if the token may not ask
     RehearsalResult askNodes(Connection on, List<PlannedNode> nodes, List<PluginChange> builds);
 
-    /// Tries one build before its plan changes anything.
-    RehearsalResult tryFirst(Connection on, ReloadPlan plan, Trial trial);
+    /// Makes some trials at once, before their plan changes anything.
+    ///
+    /// @return empty if none was made, because an earlier one still waits at this cluster
+    Optional<List<TrialResult>> tryFirst(Connection on, ReloadPlan plan, List<Trial> trials);
 
     /// Tries the plan's new plugin versions on every node, without touching its mounts.
     RehearsalResult rehearse(Connection on, ReloadPlan plan, Consumer<RehearsalResult> publish);

@@ -34,7 +34,7 @@ import dev.reseat.reload.rehearsal.Rehearsal;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
 import dev.reseat.reload.rehearsal.Trial;
-import dev.reseat.reload.rehearsal.TrialText;
+import dev.reseat.reload.rehearsal.TrialRule;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.Cluster;
@@ -54,7 +54,6 @@ import dev.reseat.vault.traits.ServerTraits;
 import dev.reseat.wave.Wave;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -83,6 +82,7 @@ public final class Session {
     private final NodeListTrust nodeList;
     private final Registrations registrations;
     private final EndedWaysBack waysBack;
+    private final PlanTrials trials;
     private volatile @Nullable Assessment newest;
 
     private final StepAnswers answers;
@@ -90,12 +90,8 @@ public final class Session {
     /// The runs that the user has checked again, with that check. The journal of an ended run takes none.
     private final Map<RunId, ReloadRun> checked = new ConcurrentHashMap<>();
 
-    private volatile Optional<FailedTrial> failedTrial = Optional.empty();
     private volatile boolean left;
     private volatile DueMounts due = new DueMounts(Set.of(), List.of());
-
-    /// The failures for which the newest plan was refused. They change no later plan, so that the same one works after the cure.
-    private record FailedTrial(RehearsedVersions.Subject subject, List<Check> checks) {}
 
     /// The mounts that this session has chosen because they are due.
     private record DueMounts(Set<MountPath> paths, List<HistoryCheck> historyChecks) {}
@@ -127,6 +123,7 @@ public final class Session {
         this.nodeList = new NodeListTrust(connection.cluster(), shared.clock());
         this.registrations = new Registrations(connection, shared.runs());
         this.waysBack = new EndedWaysBack(connection, shared.runs());
+        this.trials = new PlanTrials(connection, shared.runs());
         this.answers = new StepAnswers(shared.clock());
         shared.runs().connected(connection);
     }
@@ -305,15 +302,17 @@ public final class Session {
 
     /// Returns the history check that the user accepts by saying that each node has the right file. Asks nobody.
     public Optional<HistoryCheck> sumsToCompare(ReloadPlan plan) {
-        return Optional.ofNullable(newest).flatMap(now -> TrialRule.sumsToCompare(now, plan));
+        return Optional.ofNullable(newest)
+                .filter(now -> TrialRule.needsComparedSums(now, plan))
+                .map(_ ->
+                        new HistoryCheck(
+                                HistoryCheck.Code.REHEARSAL_UNCLEAR,
+                                "This goes back to a shared file. A standby may join a running process, so no trial shows which build its file holds. Compare its sha256 on each node first."));
     }
 
     /// Returns the plan with the failures that its newest trial has found, for a user who goes on anyway. Empty if there are none.
     public Optional<ReloadPlan> despiteTrial(ReloadPlan plan) {
-        return failedTrial
-                .filter(failed -> failed.subject().equals(RehearsedVersions.Subject.of(plan)))
-                .filter(_ -> plan.says(Check.Code.TRIED_FIRST))
-                .map(failed -> TrialRule.instead(plan, failed.checks()));
+        return trials.despite(plan);
     }
 
     /// Returns true if a newer plan is the reviewed one, which may have the failures of its trial.
@@ -656,22 +655,18 @@ public final class Session {
                     "The cluster has changed since you reviewed the plan. Review the new one.");
         }
         ReloadPlan plan = approval.reviewed() ? approval.plan() : now;
-        if (plan.says(Check.Code.TRIED_FIRST)) {
+        if (now.announcesTrial()) {
             Optional<Refusal> untried = objection(approval.on(plan));
             if (untried.isPresent()) {
                 return untried.get();
             }
-            List<Check> found = tryFirst(approval.on(plan), mayTry);
-            List<Check> failures = found.stream().filter(Check::fails).toList();
-            failedTrial = Optional.empty();
-            if (!failures.isEmpty()) {
-                failedTrial =
-                        Optional.of(new FailedTrial(RehearsedVersions.Subject.of(plan), found));
-                return new Refusal(
-                        Refusal.Code.RISK_NOT_ACCEPTED,
-                        found.stream().map(Check::text).collect(Collectors.joining(" ")));
+            List<Trial> wanted = new TrialRule(newest().with(failures.known()), now).trials();
+            switch (trials.make(approval.on(plan), wanted, mayTry)) {
+                case PlanTrials.Refused(var refusal) -> {
+                    return refusal;
+                }
+                case PlanTrials.Passed(var tried) -> plan = tried;
             }
-            plan = TrialRule.adding(plan, found);
         }
         switch (registrations.recheck(approval.on(plan), secrets)) {
             case Registrations.Recheck.Refused(var refusal) -> {
@@ -688,31 +683,16 @@ public final class Session {
             return late.get();
         }
         if (!stillWanted.getAsBoolean()) {
-            return new Refusal(Refusal.Code.WITHDRAWN, "Nothing was sent, because you canceled.");
+            return Refusal.WITHDRAWN;
         }
         if (plan.choice().target() instanceof ReloadTarget.CatalogEntry) {
             nameConfirmation.prepare(plan);
         } else {
             nameConfirmation.end();
         }
-        failedTrial = Optional.empty();
+        trials.forget();
         ReloadPlan toRun = approval.on(plan).toRun().continuing(continued);
         return shared.runs().start(connection, toRun, secrets, publish);
-    }
-
-    /// Returns the failures of a plan's trials, and notes about all that they leave open.
-    private List<Check> tryFirst(Approval approval, BooleanSupplier mayTry) {
-        ReloadPlan plan = approval.plan();
-        List<Check> found = new ArrayList<>();
-        for (Trial trial : new TrialRule(newest().with(failures.known()), plan).trials()) {
-            if (approval.accepted().contains(Check.Code.FAILS_ON_NODE)) {
-                found.add(TrialText.untried(trial, "you have accepted a failure"));
-            } else if (mayTry.getAsBoolean()) {
-                RehearsalResult result = shared.runs().tryFirst(connection, plan, trial);
-                found.addAll(TrialText.result(trial, result, plan.traits()));
-            }
-        }
-        return found;
     }
 
     private List<EarlierRun> continuedBy(ReloadPlan plan) {
@@ -773,7 +753,7 @@ public final class Session {
                     shared.runs()
                             .rehearse(
                                     connection,
-                                    plan,
+                                    plan.noted(approval.ticket()),
                                     now -> publish.accept(starts.show(now, true)));
         } finally {
             RehearsalResult kept = end.keeping(before.get());
@@ -890,7 +870,7 @@ public final class Session {
 
             @Override
             public boolean needsComparedSums(ReloadPlan plan) {
-                return TrialRule.sumsToCompare(now, plan).isPresent();
+                return TrialRule.needsComparedSums(now, plan);
             }
 
             @Override

@@ -130,9 +130,13 @@ class BadDaysFlowTest {
         for (RehearsalResult.Finding finding : result.findings()) {
             boolean broken = finding.node().name().equals("bao-3");
             assertEquals(
-                    broken, finding.outcome() instanceof RehearsalResult.Missing, finding::toString);
+                    broken,
+                    finding.outcome() instanceof RehearsalResult.Missing,
+                    finding::toString);
             assertEquals(
-                    !broken, finding.outcome() instanceof RehearsalResult.Starts, finding::toString);
+                    !broken,
+                    finding.outcome() instanceof RehearsalResult.Starts,
+                    finding::toString);
         }
     }
 

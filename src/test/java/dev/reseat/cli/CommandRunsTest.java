@@ -11,7 +11,7 @@ import dev.reseat.practice.BadDay;
 import dev.reseat.practice.PracticeCluster;
 import dev.reseat.practice.SimulatedServer;
 import dev.reseat.profile.json.JsonFile;
-import dev.reseat.vault.snapshot.Capabilities;
+import dev.reseat.vault.plugins.TemporaryName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -329,7 +329,7 @@ class CommandRunsTest {
                 .says("still waits for this step");
         Result after = user.json("status");
         assertEquals("2", after.text("/counts/due"));
-        assertFalse(after.toString().contains(Capabilities.REHEARSAL), after::toString);
+        assertFalse(after.toString().contains(TemporaryName.PREFIX), after::toString);
     }
 
     @Test

@@ -96,7 +96,7 @@ public final class CommandUser {
     }
 
     /// Returns the options that send the token to these nodes, after a blank.
-    static String trusting(List<URI> nodes) {
+    public static String trusting(List<URI> nodes) {
         return nodes.stream().map(node -> " --trust-node " + node).collect(Collectors.joining());
     }
 

@@ -332,6 +332,18 @@ class BuiltinMountsTest {
     }
 
     @Test
+    void aTemporaryMountThatIsDownIsOnlyToBeDisabled() {
+        mount("reseat-rehearsal-1f/", "pki", "v2.0.1+builtin.vault");
+        kill("reseat-rehearsal-1f/");
+
+        NextSteps steps = advice(cluster.read()).steps();
+
+        assertEquals(List.of(), steps.offers());
+        assertTrue(
+                steps.beforeCheck().getFirst().text().startsWith("Disable reseat-rehearsal-1f/"));
+    }
+
+    @Test
     void aDeadBuiltinThatTheServerHasIsReloadedWithAWarningAndNotMoved() {
         mountPki(1);
         cluster.one.put(

@@ -15,7 +15,9 @@ import dev.reseat.reload.memory.RunSeries;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.ProgramRow;
 import dev.reseat.reload.rehearsal.RehearsalResult;
+import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
 import dev.reseat.reload.rehearsal.Trial;
+import dev.reseat.reload.rehearsal.TrialResult;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.RulesVersion;
@@ -55,6 +57,7 @@ public final class FakeRuns implements Runs {
     private RehearsalResult rehearsal = RehearsalResult.NONE;
     private volatile RehearsalResult trialResult = RehearsalResult.NONE;
     private final List<Trial> tried = new CopyOnWriteArrayList<>();
+    private volatile boolean trialWaits;
     private int nodesAsked;
     private volatile Ledger memory = Ledger.of();
     private volatile List<ReloadRun> past = List.of();
@@ -232,9 +235,28 @@ public final class FakeRuns implements Runs {
     }
 
     @Override
-    public RehearsalResult tryFirst(Connection on, ReloadPlan plan, Trial trial) {
-        tried.add(trial);
-        return trialResult;
+    public Optional<List<TrialResult>> tryFirst(
+            Connection on, ReloadPlan plan, List<Trial> trials) {
+        if (trialWaits) {
+            return Optional.empty();
+        }
+        tried.addAll(trials);
+        return Optional.of(trials.stream().map(this::result).toList());
+    }
+
+    /// A check of the file shows only faults of the file.
+    private TrialResult result(Trial trial) {
+        List<Finding> findings =
+                trialResult.findings().stream()
+                        .filter(f -> !trial.onlyChecksFile() || f.blamesFile())
+                        .toList();
+        return new TrialResult(trial, findings, List.of(), List.of());
+    }
+
+    /// Lets an earlier trial wait for its server, or not.
+    public FakeRuns trialWaits(boolean waits) {
+        trialWaits = waits;
+        return this;
     }
 
     /// Sets the result of each trial from now on. Without one, nothing speaks against a build.

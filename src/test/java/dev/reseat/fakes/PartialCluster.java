@@ -347,6 +347,11 @@ abstract class PartialCluster implements Cluster {
     }
 
     @Override
+    public Part<Catalog> readCatalog(NodeAddress node) {
+        throw unexpected();
+    }
+
+    @Override
     public Part<PluginProgram> readProgram(
             NodeAddress node, PluginType type, String plugin, String version) {
         throw unexpected();

@@ -347,6 +347,11 @@ public final class ScriptedCluster extends PartialCluster {
     }
 
     @Override
+    public Part<Catalog> readCatalog(NodeAddress node) {
+        return versions;
+    }
+
+    @Override
     public Part<PluginProgram> readProgram(
             NodeAddress node, PluginType type, String plugin, String version) {
         note("program " + name(node) + " " + version);

@@ -31,6 +31,7 @@ import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.plugins.TemporaryName;
 import dev.reseat.vault.snapshot.Capabilities;
 import java.util.HashMap;
 import java.util.List;
@@ -102,7 +103,7 @@ class RehearsalRealTest {
                         .ok()
                         .data()
                         .toString()
-                        .contains(Capabilities.REHEARSAL));
+                        .contains(TemporaryName.PREFIX));
         return outcomes;
     }
 

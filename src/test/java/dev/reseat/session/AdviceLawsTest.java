@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.reseat.cli.CommandUser;
 import dev.reseat.cli.PrintedSteps;
 import dev.reseat.fakes.Example;
+import dev.reseat.fakes.FakeRuns;
 import dev.reseat.fakes.Plans;
+import dev.reseat.fakes.Trials;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedNode;
@@ -14,6 +16,7 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.Stop;
 import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.reload.adviser.NeededOverride;
@@ -21,6 +24,8 @@ import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.memory.FollowUp;
 import dev.reseat.reload.memory.NextStep;
 import dev.reseat.reload.memory.RunSeries;
+import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
+import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.session.SeededDay.Trouble;
 import dev.reseat.ui.details.DetailsButtons;
@@ -28,18 +33,23 @@ import dev.reseat.ui.reload.run.PageButtons;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
+import dev.reseat.vault.snapshot.Capabilities;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.traits.ServerTraits;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -157,7 +167,44 @@ class AdviceLawsTest {
             checkDefault(
                     session, session.plan(ChoiceBuilder.of(new ReloadTarget.ActiveNode())), false);
             checkDefault(session, day.plan(mounts, null), false);
-            checkDefault(session, day.plan(mounts, Plans.NEW.version()), false);
+            ReloadPlan move = day.plan(mounts, Plans.NEW.version());
+            checkDefault(session, move, false);
+            checkTrial(day.plan(mounts, Plans.OLD.version()).choice());
+            checkTrial(move.choice());
+        }
+
+        /// Requires that no way leads around a trial, and that each failed start stops its plan.
+        private void checkTrial(ReloadChoice move) {
+            ClusterSnapshot seen = day.cluster.snapshot();
+            Map<String, Set<String>> rights = new HashMap<>(Trials.all().byPath());
+            FakeRuns runs = FakeRuns.willing();
+            Session session = day.session(runs);
+            session.see(Assessment.of(seen.withRights(Example.known(new Capabilities(rights)))));
+            ReloadPlan plan = session.draft(session.newest(), move);
+            if (!plan.says(Check.Code.TRIED_FIRST)) {
+                return;
+            }
+            Approval approval =
+                    Approval.of(plan).unreviewed().accepting(List.of(Check.Code.UNSEEN_NODES));
+            BiConsumer<String, Boolean> refused =
+                    (way, waits) -> {
+                        runs.trialWaits(waits);
+                        StartResult result =
+                                session.apply(approval, SecretValues.NONE, _ -> {}, () -> true);
+                        require(
+                                Law.SAFE_BY_DEFAULT,
+                                result instanceof Refusal,
+                                "a build that ends as it starts is sent " + way);
+                    };
+            runs.trying(Trials.of(plan, _ -> new WouldFail("Unrecognized remote plugin message")));
+            refused.accept("after its trial", false);
+            refused.accept("while an earlier trial waits", true);
+            runs.rehearsing(Trials.of(plan, _ -> new Starts()));
+            session.rehearse(approval, _ -> {});
+            refused.accept("after an old rehearsal", false);
+            rights.put(Capabilities.mount(PluginType.SECRET), Set.of("update"));
+            session.see(Assessment.of(seen.withRights(Example.known(new Capabilities(rights)))));
+            refused.accept("with a token that may not disable mounts", false);
         }
 
         /// Requires that neither `--yes` nor a blue button sends a plan with known harm.
@@ -254,7 +301,7 @@ class AdviceLawsTest {
                         page.step().get().kind().name(),
                         day.session().plan(ChoiceBuilder.of(page.step().get(), Pace.CAREFUL)),
                         steps.recommended().orElseThrow().overrides().stream()
-                                .map(NeededOverride::name)
+                                .map(NeededOverride::code)
                                 .toList());
             }
             if (page.checks() && (changed || shown.checkedAgain().isEmpty())) {

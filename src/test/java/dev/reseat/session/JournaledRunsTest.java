@@ -8,10 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeClock;
+import dev.reseat.fakes.FakeCluster;
 import dev.reseat.fakes.MemoryJournal;
 import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.RecordedCalls;
+import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.ScriptedCluster;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadEvent;
@@ -22,9 +24,9 @@ import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.execute.RunExecution;
 import dev.reseat.reload.execute.Runner;
-import dev.reseat.reload.rehearsal.Rehearsal;
-import dev.reseat.reload.rehearsal.RehearsalResult;
+import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.TemporaryMount;
+import dev.reseat.reload.rehearsal.Trial;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.servers.Await;
 import dev.reseat.vault.Cluster;
@@ -40,9 +42,11 @@ import dev.reseat.vault.traits.Product;
 import dev.reseat.vault.traits.ServerVersion;
 import dev.reseat.vault.traits.TraitsTable;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -50,7 +54,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
@@ -131,20 +134,49 @@ class JournaledRunsTest {
     void aRehearsalKeepsItsConnectionToTheEnd() {
         Connection on = here(cluster, plan);
         AtomicInteger rehearsed = new AtomicInteger();
-        Function<Rehearsal, RehearsalResult> work =
-                _ -> {
-                    assertEquals(1, cluster.holds(), "disconnecting doesn't close it");
-                    assertTrue(runs.busy(), "the program waits before it ends");
-                    rehearsed.incrementAndGet();
-                    return RehearsalResult.NONE;
-                };
+        whileRehearsing(() -> {
+            assertEquals(1, cluster.holds(), "disconnecting doesn't close it");
+            assertTrue(runs.busy(), "the program waits before it ends");
+            rehearsed.incrementAndGet();
+        });
 
-        runs.withRehearsal(on, work);
+        runs.rehearse(on, plan, _ -> {});
         assertEquals(0, cluster.holds());
         assertFalse(runs.busy());
         runs.finish();
-        runs.withRehearsal(on, work);
+        runs.rehearse(on, plan, _ -> {});
         assertEquals(1, rehearsed.get(), "none begins while Reseat closes");
+    }
+
+    /// Runs in place of a rehearsal's first reading, after which it finds no node.
+    private void whileRehearsing(Runnable work) {
+        cluster.nodes(() -> {
+            work.run();
+            return Example.known(List.of());
+        });
+    }
+
+    private List<Trial> checkOfFile() {
+        return List.of(Trial.ofFile(PluginChange.startedBy(plan).getFirst(), Optional.of("docs")));
+    }
+
+    @Test
+    void aTrialThatWaitsHoldsUpTheNextOnlyAtItsOwnCluster() {
+        Connection on = here(cluster, plan);
+        Connection other = new FakeCluster(SampleCluster.full()).connection(Environment.LOCAL);
+        List<Boolean> made = new ArrayList<>();
+        cluster.intercepts((_, request) -> {
+            if (request.method().equals("POST")) {
+                made.add(runs.tryFirst(on, plan, List.of()).isPresent());
+                made.add(runs.tryFirst(other, plan, List.of()).isPresent());
+            }
+            return Optional.empty();
+        });
+
+        assertTrue(runs.tryFirst(on, plan, checkOfFile()).isPresent());
+
+        assertEquals(List.of(false, true), made);
+        assertTrue(runs.tryFirst(on, plan, List.of()).isPresent());
     }
 
     /// Until then the plan's button to reload is disabled.
@@ -158,10 +190,14 @@ class JournaledRunsTest {
                         silent::add,
                         new MemoryTemporaryMounts());
 
-        patient.withRehearsal(here(cluster, plan), _ -> RehearsalResult.NONE);
+        whileRehearsing(() -> {});
+        patient.rehearse(here(cluster, plan), plan, _ -> {});
         assertEquals(1, cluster.holds(), "the request isn't cut");
         assertTrue(patient.busy());
-        silent.remove().run();
+        assertTrue(
+                patient.tryFirst(here(cluster, plan), plan, List.of()).isPresent(),
+                "it holds up no trial");
+        silent.forEach(Runnable::run);
         assertEquals(0, cluster.holds());
         assertFalse(patient.busy());
     }
@@ -171,15 +207,15 @@ class JournaledRunsTest {
     void aSecondRehearsalIsRefusedWithItsReason() {
         Connection on = here(cluster, plan);
 
-        runs.withRehearsal(
-                on,
-                _ -> {
-                    RehearsalResult second = runs.rehearse(on, plan, _ -> {});
-                    assertEquals(
-                            "Nothing was tried, because another rehearsal is still waiting for its server. Try again when that has answered or restarted.",
-                            second.left());
-                    return RehearsalResult.NONE;
-                });
+        List<String> refusals = new ArrayList<>();
+        whileRehearsing(() -> refusals.add(runs.rehearse(on, plan, _ -> {}).left()));
+
+        runs.rehearse(on, plan, _ -> {});
+
+        assertEquals(
+                List.of(
+                        "Nothing was tried, because another rehearsal is still waiting for its server. Try again when that has answered or restarted."),
+                refusals);
     }
 
     /// Leaves a run while its reload is out. Returns true if the journal then has a verdict.

@@ -12,6 +12,8 @@ import dev.reseat.cli.PrintedSteps;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.LivingCluster.Program;
 import dev.reseat.fakes.Plans;
+import dev.reseat.fakes.Trials;
+import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
@@ -22,8 +24,13 @@ import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.reload.adviser.NeededOverride;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.memory.NextStep;
+import dev.reseat.reload.plan.PluginChange;
+import dev.reseat.reload.rehearsal.Trial;
+import dev.reseat.reload.rehearsal.TrialRule;
+import dev.reseat.reload.rehearsal.TrialText;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.address.Namespace;
+import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
@@ -37,6 +44,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Plans that may take down what works need an override, and advice announces that.
 class KnownHarmTest {
@@ -70,6 +79,48 @@ class KnownHarmTest {
 
         assertEquals(List.of(Code.CLUSTER_MAY_STOP), overrides(move));
         assertEquals(List.of(), overrides(site.session().plan(back)));
+    }
+
+    @Test
+    void aRefusalForTheQuorumNamesTheRightThatWouldShowTheVoters() {
+        AdvisedCluster site = withoutSpareVoter();
+        ReloadChoice move = site.planFor(MOUNT, Plans.NEW, "bao-0", "bao-1").choice();
+        ClusterSnapshot denied = site.cluster.snapshot().withRaft(Example.denied("read on raft"));
+        ClusterSnapshot silent = denied.withRaft(new Part.Unreadable<>(Example.refused()));
+
+        for (ClusterSnapshot now : List.of(denied, silent)) {
+            assertEquals(
+                    now.equals(denied),
+                    site.session().draft(Assessment.of(now), move).checks().stream()
+                            .anyMatch(c ->
+                                    c.fails()
+                                            && c.text()
+                                                    .contains(
+                                                            "read on sys/storage/raft/configuration")));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theWayBackAnnouncesTheOverrideOfAMoveWhoseTrialLackedItsVariables(boolean accepted)
+            throws Exception {
+        AdvisedCluster site = new AdvisedCluster(Example.VAULT_1_20, 1);
+        site.cluster.putFile(Plans.NEW);
+        ReloadPlan plan = site.planFor(MOUNT, Plans.NEW);
+        Check note =
+                TrialText.onlyFile(
+                        Trial.ofFile(PluginChange.of(plan).getFirst(), Optional.empty()));
+        ReloadRun move = site.send(TrialRule.adding(plan, accepted ? List.of(note) : List.of()));
+        Session session = site.session();
+        Assessment now =
+                Assessment.of(session.read().snapshot().withRights(Example.known(Trials.all())));
+
+        NextSteps.Offer back =
+                session.nextSteps(session.series(move), now).of(NextStep.Kind.GO_BACK).getFirst();
+
+        assertEquals(
+                accepted ? List.of("REHEARSAL_UNCLEAR") : List.of(),
+                back.overrides().stream().map(NeededOverride::code).toList());
     }
 
     @Test

@@ -4,6 +4,7 @@ import static dev.reseat.fakes.Plans.NEW;
 import static dev.reseat.fakes.Plans.OLD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
@@ -22,6 +23,7 @@ import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
 import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
 import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
+import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Answer;
@@ -184,6 +186,23 @@ class LaterStartsTest {
         Answer failed = new Answer.Failed(500, "checksums did not match", List.of());
         rig.record(rig.plan("payroll/"), r -> r.sent(0).answered(0, failed).closed());
         assertEquals(shared ? List.of("bao-1", "bao-2") : ALL, failing());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aGoodResultEndsOnceAnotherBuildHasStartedFromItsFile(boolean shared)
+            throws JournalException {
+        shareFile(shared);
+        rig.put(Example.mount("payroll/", "docs", OLD));
+        rehearse(new Starts());
+        reload("billing/");
+        session.read();
+        assertTrue(session.plan(move.choice()).says(Check.Code.STARTS_ON_NODES));
+
+        rig.succeeds(rig.plan("payroll/"), OLD);
+        session.read();
+
+        assertEquals(!shared, session.plan(move.choice()).says(Check.Code.STARTS_ON_NODES));
     }
 
     @Test

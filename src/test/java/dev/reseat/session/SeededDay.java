@@ -311,12 +311,16 @@ final class SeededDay {
     }
 
     Session session() {
+        return session(FakeRuns.willing());
+    }
+
+    Session session(FakeRuns fake) {
         FakePast history = new FakePast();
         stored.forEach(history::whole);
         return Session.open(
                 Example.connection(
                         cluster, "prod", Environment.STAGING, Plans.CONNECTION.address()),
-                FakeRuns.willing().after(runs).searching(history).asking(clock),
+                fake.after(runs).searching(history).asking(clock),
                 clock::now,
                 (_, _) -> Optional.empty());
     }

@@ -32,6 +32,7 @@ import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.signin.Environment;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Capabilities;
@@ -43,11 +44,16 @@ import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A new build is tried first wherever its failed start would take down what works, and nowhere else.
 class TrialRuleTest {
@@ -108,9 +114,31 @@ class TrialRuleTest {
         ReloadPlan plan = move(cluster, to);
         assertInstanceOf(StartResult.Begun.class, apply(Approval.of(plan)));
         List<Trial> tried = runs.tried().stream().skip(before).toList();
-        assertEquals(
-                !tried.isEmpty(), plan.says(Check.Code.TRIED_FIRST), "the plan names its trial");
+        assertEquals(!tried.isEmpty(), plan.announcesTrial(), "the plan names its trial");
         return tried;
+    }
+
+    /// Sends the move, and says what the active node and how many standbys get.
+    private String made(ClusterSnapshot cluster, PluginBuild to) {
+        return tried(cluster, to).stream()
+                .map(trial -> trial.copy() + " " + trial.standbys().size())
+                .collect(Collectors.joining(", "));
+    }
+
+    private static ClusterSnapshot without(
+            ClusterSnapshot cluster, String path, String capability) {
+        Map<String, Set<String>> rights = new HashMap<>(Trials.all().byPath());
+        Set<String> rest = new HashSet<>(Set.of("read", "update", "delete", "sudo"));
+        rest.remove(capability);
+        rights.put(path, rest);
+        return cluster.withRights(Example.known(new Capabilities(rights)));
+    }
+
+    private List<String> notes() {
+        return runs.started().getLast().checks().stream()
+                .filter(c -> c.code() == Check.Code.TRIAL_OPEN)
+                .map(Check::text)
+                .toList();
     }
 
     private static List<String> standbys(List<Trial> trials) {
@@ -139,7 +167,85 @@ class TrialRuleTest {
         assertEquals(
                 List.of("bao-1", "bao-2"),
                 standbys(tried(cluster(BAO_2_7, Plans.OLD, SHARED_FILE), Plans.NEW)));
-        assertEquals(List.of(), tried(cluster(BAO_2_6, Plans.OLD, SHARED_FILE), Plans.NEW));
+        assertEquals("CHECKS_FILE 2", made(cluster(BAO_2_7, Plans.OLD, OWN_FILE), Plans.NEW));
+    }
+
+    @Test
+    void besideOlderStandbysOnlyTheActiveNodesFileIsChecked() {
+        assertEquals("CHECKS_FILE 0", made(cluster(BAO_2_6, Plans.OLD, SHARED_FILE), Plans.NEW));
+        assertEquals("CHECKS_FILE 0", made(cluster(BAO_2_6, Plans.OLD, OWN_FILE), Plans.NEW));
+    }
+
+    @Test
+    void aTokenThatMayNotDisableMountsStillAsksTheStandbys() {
+        ClusterSnapshot cluster =
+                without(
+                        cluster(BAO_2_7, Plans.OLD, OWN_FILE),
+                        Capabilities.mount(PluginType.SECRET),
+                        "delete");
+
+        assertEquals("CHECKS_FILE 2", made(cluster, Plans.NEW));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "sys/plugins/catalog/reseat-rehearsal-, update",
+        "sys/plugins/catalog/reseat-rehearsal-, sudo",
+        "sys/plugins/catalog/secret/reseat-rehearsal-, delete"
+    })
+    void aMissingRightForTheCopyIsNamedForAStartAndNotForAFile(String path, String capability) {
+        ClusterSnapshot three = without(cluster(BAO_2_7, Plans.OLD, OWN_FILE), path, capability);
+
+        assertEquals("", made(single(three), Plans.NEW));
+        assertTrue(
+                notes().getFirst().contains("lacks %s on %s*".formatted(capability, path)),
+                notes()::toString);
+
+        assertEquals("", made(three, Plans.OLD));
+        assertEquals(List.of(), notes());
+        assertEquals("NONE 2", made(three, Plans.NEW));
+    }
+
+    @Test
+    void aGoodRehearsalDoesNotReplaceTheTrial() {
+        ReloadPlan plan = move(single(cluster(BAO_2_7, Plans.OLD, OWN_FILE)), Plans.NEW);
+        runs.rehearsing(Trials.of(plan, _ -> new Starts()));
+        session.rehearse(Approval.of(plan), _ -> {});
+        ReloadPlan rehearsed = session.plan(plan.choice());
+        assertTrue(rehearsed.says(Check.Code.STARTS_ON_NODES));
+        runs.trying(Trials.of(plan, _ -> new WouldFail(NOT_EXECUTABLE)));
+
+        assertInstanceOf(Refusal.class, apply(Approval.of(rehearsed)));
+    }
+
+    @Test
+    void aPlanIsRefusedWhileAnEarlierTrialWaits() {
+        Approval approval = Approval.of(move(cluster(BAO_2_7, Plans.OLD, OWN_FILE), Plans.NEW));
+
+        runs.trialWaits(true);
+        assertEquals(
+                Refusal.Code.REHEARSAL_RUNS,
+                assertInstanceOf(Refusal.class, apply(approval)).code());
+        runs.trialWaits(false);
+        assertInstanceOf(StartResult.Begun.class, apply(approval));
+    }
+
+    @Test
+    void aCopyThatFailsNeedsItsOwnOverrideWhichPassesNoFaultOfTheFile() {
+        ReloadPlan plan = move(single(cluster(BAO_2_7, Plans.OLD, OWN_FILE)), Plans.NEW);
+        Approval healthy = Approval.of(plan).accepting(Set.of(Check.Code.REHEARSAL_UNCLEAR));
+
+        runs.trying(Trials.of(plan, _ -> new WouldFail("checksums did not match")));
+        assertInstanceOf(Refusal.class, apply(healthy));
+
+        runs.trying(Trials.of(plan, _ -> new WouldFail("Unrecognized remote plugin message")));
+        assertInstanceOf(Refusal.class, apply(Approval.of(plan)));
+        assertEquals(
+                List.of(Check.Code.REHEARSAL_UNCLEAR),
+                Approval.risks(session.despiteTrial(plan).orElseThrow()).stream()
+                        .map(Check::code)
+                        .toList());
+        assertInstanceOf(StartResult.Begun.class, apply(healthy));
     }
 
     @Test
@@ -208,31 +314,27 @@ class TrialRuleTest {
     }
 
     @Test
-    void withoutSuchStandbysOnlyAMountWithoutFallbackIsRehearsed() {
-        assertTrue(
-                tried(single(cluster(BAO_2_7, Plans.OLD, OWN_FILE)), Plans.NEW)
-                        .getFirst()
-                        .rehearses());
-        assertTrue(
-                tried(cluster(VAULT_1_20, Plans.OLD, SHARED_FILE), Plans.NEW)
-                        .getFirst()
-                        .rehearses());
-        assertTrue(
-                tried(cluster(VAULT_1_20, Plans.NEW, SHARED_FILE), Plans.OLD)
-                        .getFirst()
-                        .rehearses());
+    void withoutSuchStandbysOnlyAMountWithoutFallbackHasItsBuildStarted() {
+        assertEquals("STARTS 0", made(single(cluster(BAO_2_7, Plans.OLD, OWN_FILE)), Plans.NEW));
+        assertEquals("STARTS 0", made(cluster(VAULT_1_20, Plans.OLD, SHARED_FILE), Plans.NEW));
+        assertEquals("STARTS 0", made(cluster(VAULT_1_20, Plans.NEW, SHARED_FILE), Plans.OLD));
         assertEquals(List.of(), tried(cluster(VAULT_1_20, Plans.OLD, OWN_FILE), Plans.NEW));
         assertEquals(List.of(), tried(single(cluster(BAO_2_6, Plans.OLD, OWN_FILE)), Plans.NEW));
     }
 
     @Test
-    void aPlainReloadAndAMountThatIsDownNeedNoTrial() {
+    void aPlainReloadChecksItsFileWithoutAWarningAndNothingDelaysAMountThatIsDown() {
         ClusterSnapshot single = single(cluster(BAO_2_7, Plans.OLD, OWN_FILE));
         ExternalMounts down = Example.external(row("bao-0", Plans.OLD, "backend is nil"));
 
-        assertEquals(List.of(), tried(cluster(BAO_2_7, Plans.OLD, OWN_FILE), Plans.OLD));
-        assertEquals(List.of(), tried(single, Plans.OLD));
-        assertEquals(List.of(), tried(single.withExternal(Example.known(down)), Plans.NEW));
+        assertEquals("CHECKS_FILE 0", made(cluster(BAO_2_7, Plans.OLD, OWN_FILE), Plans.OLD));
+        assertEquals("CHECKS_FILE 0", made(cluster(VAULT_1_20, Plans.OLD, OWN_FILE), Plans.OLD));
+        assertEquals("CHECKS_FILE 0", made(single, Plans.OLD));
+        assertFalse(
+                runs.started().getLast().checks().stream()
+                        .anyMatch(c -> c.announcesTrial() && c.warns()));
+        assertEquals("", made(single.withExternal(Example.known(down)), Plans.OLD));
+        assertEquals("", made(single.withExternal(Example.known(down)), Plans.NEW));
     }
 
     @Test
@@ -338,7 +440,7 @@ class TrialRuleTest {
         assertInstanceOf(
                 StartResult.Begun.class,
                 apply(back.despite(Set.of(HistoryCheck.Code.REHEARSAL_UNCLEAR))));
-        assertFalse(runs.tried().getFirst().rehearses());
+        assertEquals(2, runs.tried().getFirst().standbys().size());
         assertEquals(
                 List.of("bao-1", "bao-2"),
                 standbys(tried(cluster(BAO_2_7, Plans.NEW, OWN_FILE), Plans.OLD)));

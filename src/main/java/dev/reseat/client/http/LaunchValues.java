@@ -4,6 +4,7 @@ import dev.reseat.text.HiddenCharacters;
 import dev.reseat.text.SecretPatterns;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.plugins.Mount;
+import dev.reseat.vault.plugins.PluginProgram;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
@@ -83,6 +84,7 @@ public final class LaunchValues {
     /// Returns the values of an entry's variables that could be secrets under any name.
     static Stream<String> variables(JsonNode entry) {
         return ReadResponse.texts(entry.path("env")).stream()
+                .filter(variable -> !variable.equals(PluginProgram.ENDS_AT_ONCE))
                 .map(variable -> variable.substring(variable.indexOf('=') + 1).strip())
                 .filter(LaunchValues::couldBeSecret);
     }

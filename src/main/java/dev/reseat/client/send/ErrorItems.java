@@ -6,6 +6,7 @@ import dev.reseat.vault.answer.Answer;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,7 +25,24 @@ final class ErrorItems {
     private static final Pattern ESCAPE =
             Pattern.compile("\\\\(?:(x[0-9a-f]{2}|u[0-9a-f]{4})|(.))");
 
+    /// Before a registration without a type starts its program as a backend, it tries it as a database plugin.
+    private static final Pattern AS_DATABASE =
+            Pattern.compile("\\d+ errors occurred:\n\t\\* failed to load plugin as database v5: ");
+
+    private static final String LAST_AS_DATABASE = "\n\t* failed to load plugin as database v4: ";
+
     private ErrorItems() {}
+
+    /// Finds why the program of a registration without a type didn't start. Only the last error tells, which can be a list itself.
+    static Optional<String> ofUntyped(String text) {
+        if (!AS_DATABASE.matcher(text).lookingAt()) {
+            return Optional.empty();
+        }
+        int last =
+                text.indexOf(
+                        "\n\t* ", Math.max(text.indexOf(LAST_AS_DATABASE), text.indexOf('*')) + 1);
+        return last < 0 ? Optional.empty() : Optional.of(text.substring(last + 4).strip());
+    }
 
     /// Finds the failed mounts in the order of the text. Empty for a reload by name on servers that don't name them. The
     /// paths are shown as in the mount table, so that the plan's mounts can be matched.

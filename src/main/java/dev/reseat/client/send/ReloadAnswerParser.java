@@ -71,6 +71,11 @@ final class ReloadAnswerParser {
             return new Answer.Lost(
                     "an agent or proxy in between gave up (" + OneLine.of(errors.words()) + ")");
         }
+        String start = ErrorItems.ofUntyped(errors.text()).map(redactor::fit).orElse(null);
+        if (start != null) {
+            // A file that may not be executed gives 403, which is no denial.
+            return new Answer.Failed(status, start, List.of(new Answer.Item("", start)));
+        }
         List<Answer.Item> items = ErrorItems.of(errors.text(), redactor);
         if (!items.isEmpty()) {
             // From Vault 1.19 the status follows the text of a plugin, so it can be any.

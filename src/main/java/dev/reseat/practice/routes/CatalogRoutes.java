@@ -6,6 +6,7 @@ import dev.reseat.practice.state.ErrorEnvelope;
 import dev.reseat.practice.state.JsonAnswers;
 import dev.reseat.practice.state.PluginId;
 import dev.reseat.practice.state.Refused;
+import dev.reseat.practice.state.StartFailed;
 import dev.reseat.practice.state.Trait;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
@@ -84,6 +85,34 @@ final class CatalogRoutes {
         var id = id(call, call.text("version"));
         var sha = call.text("sha256");
         call.cluster().catalog().register(new CatalogRow(id, sha, command, ""));
+        return JsonAnswers.nothing();
+    }
+
+    /// Starts the program to learn its type, and saves nothing if that fails.
+    static Answer registerWithoutType(ApiCall call) {
+        var command = call.text("command");
+        refuseWithoutFile(call, command);
+        var catalog = call.cluster().catalog();
+        var type =
+                catalog.rows().stream()
+                        .filter(row -> row.command().equals(command))
+                        .map(row -> row.id().type())
+                        .findFirst()
+                        .orElse("secret");
+        var id = new PluginId(type, call.part("name"), call.text("version"));
+        var row = new CatalogRow(id, call.text("sha256"), command, "");
+        boolean badLimit =
+                call.body()
+                        .path("env")
+                        .valueStream()
+                        .anyMatch(v -> v.asString().matches("GOMEMLIMIT=(?!off$)\\D.*"));
+        try {
+            call.node().starter().learnType(row, badLimit);
+        } catch (StartFailed e) {
+            throw new Refused(
+                    e.cause().contains("permission denied") ? 403 : 500, e.asRegistrationSaysIt());
+        }
+        catalog.register(row);
         return JsonAnswers.nothing();
     }
 

@@ -68,6 +68,10 @@ record Route(Pattern pattern, Where where, Action action) {
                 of("read sys/plugins/catalog", STANDBYS_TOO, CatalogRoutes::overview),
                 of("read " + row, STANDBYS_TOO, CatalogRoutes::one),
                 of("update " + row, ACTIVE_ONLY, CatalogRoutes::register),
+                of(
+                        "update sys/plugins/catalog/{name}",
+                        ACTIVE_ONLY,
+                        CatalogRoutes::registerWithoutType),
                 of("delete " + row, ACTIVE_ONLY, CatalogRoutes::deregister),
                 of("read sys/plugins/pins", ACTIVE_ONLY, PinRoutes::list),
                 of("read " + pin, ACTIVE_ONLY, PinRoutes::one),

@@ -94,6 +94,17 @@ public final class PluginStarter {
         return new Started(runningOf(row), process(mount, row, file, socket), error);
     }
 
+    /// Starts a program without a mount, and ends it.
+    ///
+    /// @param badLimit true if Go's runtime ends it at once, because it can't read its `GOMEMLIMIT`
+    public void learnType(CatalogRow row, boolean badLimit) throws StartFailed {
+        var file = executed(row);
+        if (badLimit) {
+            throw StartFailed.ended();
+        }
+        setUp(file);
+    }
+
     /// Ends the process that was started for a mount which couldn't be saved. One that it has only joined goes on.
     public void abandon(Mount unsaved) {
         shared.values().removeIf(process -> process.starter().full().equals(unsaved.full()));
@@ -109,6 +120,18 @@ public final class PluginStarter {
     }
 
     private PluginFile check(CatalogRow row) throws StartFailed {
+        var file = executed(row);
+        setUp(file);
+        return file;
+    }
+
+    private static void setUp(PluginFile file) throws StartFailed {
+        if (file.trouble() instanceof PluginFile.Trouble.SetupFails(var text)) {
+            throw StartFailed.because(text);
+        }
+    }
+
+    private PluginFile executed(CatalogRow row) throws StartFailed {
         var path = FOLDER + row.command();
         var file = node.files().get(row.command());
         if (file == null) {
@@ -121,16 +144,10 @@ public final class PluginStarter {
         if (!file.sha256().equals(row.sha256())) {
             throw StartFailed.twiceBecause("checksums did not match");
         }
-        return switch (file.trouble()) {
-            case PluginFile.Trouble.NotExecutable() ->
-                    throw StartFailed.twiceBecause("fork/exec " + path + ": permission denied");
-            case PluginFile.Trouble.SetupFails(var text) -> throw StartFailed.because(text);
-            case PluginFile.Trouble.InitialisingFails(_),
-                    PluginFile.Trouble.ReadingFails(_),
-                    PluginFile.Trouble.Hangs(),
-                    PluginFile.Trouble.None() ->
-                    file;
-        };
+        if (file.trouble() instanceof PluginFile.Trouble.NotExecutable) {
+            throw StartFailed.twiceBecause("fork/exec " + path + ": permission denied");
+        }
+        return file;
     }
 
     private PluginProcess process(Mount mount, CatalogRow row, PluginFile file, ClientSocket socket)

@@ -92,6 +92,7 @@ public final class Adviser {
                 .flatMap(path -> now.mount(path).stream())
                 .filter(a ->
                         !a.mount().singleton()
+                                && !a.mount().path().temporary()
                                 && (a.needsAttention() || lost.contains(a.location())))
                 .sorted(Comparator.comparing(a -> a.mount().path()))
                 .toList();

@@ -128,8 +128,9 @@ public final class ClusterAdvice {
         }
         mounts.stream()
                 .flatMap(path -> now.mount(path).stream())
-                .filter(a -> a.mount().singleton() && a.down())
-                .forEach(a -> found.add(disable(a.mount().path())));
+                .forEach(a ->
+                        whyToDisable(a)
+                                .ifPresent(text -> found.add(byHand(a.mount().path(), text))));
         if (skipped > 0) {
             String note =
                     "Steps for %s of mounts follow once these are done."
@@ -145,11 +146,32 @@ public final class ClusterAdvice {
         return List.copyOf(found);
     }
 
-    /// No plan can hold a system mount, and no plugin can replace it.
-    private static MountAdvice disable(MountPath mount) {
+    /// No plan can hold a system mount, and no plugin can replace it. A temporary mount serves nobody.
+    private Optional<String> whyToDisable(Assessed a) {
+        MountPath mount = a.mount().path();
+        if (a.mount().singleton() && a.down()) {
+            return Optional.of(
+                    "Disable %s, because this server can’t run it. That deletes its data, so take a backup if you may return to the former server."
+                            .formatted(mount));
+        }
+        if (!mount.temporary() || !a.needsAttention()) {
+            return Optional.empty();
+        }
         String text =
-                "Disable %s, because this server can’t run it. That deletes its data, so take a backup if you may return to the former server."
+                "Disable %s, which a rehearsal has left, and remove any plugin of that name from the catalog."
                         .formatted(mount);
+        boolean downOnStandby =
+                now.snapshot().traits().standbysCanCrash()
+                        && now.snapshot().nodes().known().orElse(List.of()).stream()
+                                .anyMatch(node -> !node.active() && a.downAt(node));
+        return Optional.of(
+                downOnStandby
+                        ? "First restore the plugin’s file on each standby where the mount is down, and restart that node. Otherwise the next step crashes it. "
+                                + text
+                        : text);
+    }
+
+    private static MountAdvice byHand(MountPath mount, String text) {
         return new MountAdvice(
                 List.of(mount),
                 Optional.empty(),

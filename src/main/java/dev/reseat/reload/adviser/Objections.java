@@ -100,7 +100,7 @@ final class Objections {
                 against,
                 new Preparations(s, planner).of(step, plan),
                 plan.checks().stream().anyMatch(Objections::cannotStart),
-                Overrides.of(asCommand(step, plan), planner));
+                Overrides.of(asCommand(step, plan), planner, s));
     }
 
     /// A way back that undoes no run has a move as its command, and only a way back needs no voter to spare.

@@ -15,14 +15,25 @@ final class Overrides {
     private Overrides() {}
 
     /// Lists those that a plan needs.
-    static List<NeededOverride> of(ReloadPlan plan, StepPlanner planner) {
+    static List<NeededOverride> of(ReloadPlan plan, StepPlanner planner, Situation s) {
         Stream<NeededOverride> ofChecks =
                 plan.checks().stream().flatMap(check -> of(check).stream());
         Stream<NeededOverride> sums =
                 planner.needsComparedSums(plan)
                         ? Stream.of(NeededOverride.REHEARSAL_UNCLEAR)
                         : Stream.empty();
-        return Stream.concat(ofChecks, sums).distinct().toList();
+        Stream<NeededOverride> variables =
+                needsVariables(plan, s)
+                        ? Stream.of(NeededOverride.NEEDS_VARIABLES)
+                        : Stream.empty();
+        return Stream.concat(Stream.concat(ofChecks, sums), variables).distinct().toList();
+    }
+
+    /// A trial that names no standby starts a copy of the entry.
+    private static boolean needsVariables(ReloadPlan plan, Situation s) {
+        return plan.checks().stream()
+                        .anyMatch(c -> c.code() == Code.TRIED_FIRST && c.nodes().isEmpty())
+                && s.runs().stream().anyMatch(run -> run.plan().says(Code.REHEARSAL_UNCLEAR));
     }
 
     /// Returns empty for a check that needs no override, or whose override speaks against the step.

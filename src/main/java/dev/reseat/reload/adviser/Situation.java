@@ -382,6 +382,7 @@ final class Situation {
                 .map(Damage.Place::mount)
                 .filter(m -> m.namespace().equals(here()))
                 .map(MountLocation::path)
+                .filter(path -> !path.temporary())
                 .distinct()
                 .toList();
     }

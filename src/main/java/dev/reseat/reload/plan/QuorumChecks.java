@@ -67,9 +67,16 @@ record QuorumChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) 
         } else if (noSpare) {
             mayStop(
                     "The whole cluster can stop: it has no voter to spare, and a standby on which the plugin fails can crash."
-                            + (harms ? " Bring back or add a voter first." : ""),
+                            + (harms ? " Bring back or add a voter first." + unreadVoters() : ""),
                     harms);
         }
+    }
+
+    /// Without the right to read raft, a non-voter counts as a voter. So the refusal may be needless.
+    private String unreadVoters() {
+        return snapshot.raft() instanceof Part.Unreadable<Raft>(VaultFailure.Denied _)
+                ? " Reseat counts each node as a voter, because your token lacks read on sys/storage/raft/configuration."
+                : "";
     }
 
     /// Returns true if the plan reloads a mount on a voting standby where it isn't down yet. Unseen nodes have their own question.

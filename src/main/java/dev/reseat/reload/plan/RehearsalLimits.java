@@ -171,7 +171,7 @@ public final class RehearsalLimits {
             PluginBuild build, EntrySource source, String image, Optional<ReleaseFolder> folder) {
         if (!image.isEmpty()) {
             return Optional.of(
-                    build.label() + " runs in a container, which a rehearsal can’t start");
+                    build.label() + " runs in a container, which no copy of its entry can start");
         }
         if (source.downloaded()) {
             return Optional.of(
@@ -184,8 +184,7 @@ public final class RehearsalLimits {
                             + " is a signed release in a folder, which the server registers under no other name");
         }
         return build.withoutSum()
-                ? Optional.of(
-                        build.label() + " has no sha256, which a rehearsal needs to register it")
+                ? Optional.of(build.label() + " has no sha256, which a copy of its entry needs")
                 : Optional.empty();
     }
 

@@ -1,5 +1,6 @@
 package dev.reseat.reload.rehearsal;
 
+import dev.reseat.reload.Check;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.execute.PacedClock;
@@ -13,36 +14,31 @@ import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
 import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
-import dev.reseat.reload.rehearsal.StartText.Kind;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.NodeAddress;
-import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Part;
+import dev.reseat.vault.plugins.TemporaryName;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Node;
-import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.traits.ServerTraits;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /// Finds out whether new builds of plugins start on every node, while the live mounts go on. Blocks.
 public final class Rehearsal {
     private static final System.Logger LOG = System.getLogger(Rehearsal.class.getName());
 
     private final Cluster cluster;
-    private final NodeAddress address;
     private final RunClock clock;
-    private final TemporaryMounts mounts;
+    private final Leftovers leftovers;
     private final Records records;
     private RehearsalResult result = RehearsalResult.NONE;
 
-    /// Creates the record of a rehearsal.
+    /// Creates the record of a rehearsal or a trial.
     @FunctionalInterface
     public interface Records {
         /// Writes down what is about to be created.
@@ -59,9 +55,9 @@ public final class Rehearsal {
             Records records) {
         this.records = records;
         this.cluster = cluster;
-        this.address = address;
+
         this.clock = new PacedClock(clock, cluster.pacing());
-        this.mounts = mounts;
+        this.leftovers = new Leftovers(cluster, address, clock, mounts);
     }
 
     /// Returns why a rehearsal could harm live mounts on such a server, as a sentence. Empty if it can't.
@@ -83,7 +79,7 @@ public final class Rehearsal {
                 "If the running build writes or fails while it initializes, a rehearsal can make a standby restart all its plugins. On PostgreSQL storage, it usually does so with any build.");
     }
 
-    /// Tries each new build of a plan on each node. The trial has no environment variables, because the catalog doesn't reveal them.
+    /// Tries each new build of a plan on each node. It has no environment variables, because the catalog doesn't reveal them.
     ///
     /// @param hasVariables true if a build is known to have some; asked only about a build that didn't start
     /// @param publish receives the result so far after each change
@@ -91,28 +87,8 @@ public final class Rehearsal {
             ReloadPlan plan,
             Predicate<PluginChange> hasVariables,
             Consumer<RehearsalResult> publish) {
-        return run(plan, PluginChange.of(plan), Kind.REHEARSAL, hasVariables, publish);
-    }
-
-    /// Tries a build before its plan changes anything. Fails only for causes that the reload would meet too.
-    public RehearsalResult tryFirst(ReloadPlan plan, Trial trial) {
-        return trial.rehearses()
-                ? run(plan, List.of(trial.change()), Kind.FIRST_TRIAL, _ -> true, _ -> {})
-                : askStandbys(plan, trial);
-    }
-
-    private RehearsalResult run(
-            ReloadPlan plan,
-            List<PluginChange> changes,
-            Kind kind,
-            Predicate<PluginChange> hasVariables,
-            Consumer<RehearsalResult> publish) {
         Part<List<Node>> read = cluster.readNodes();
-        // A stopped standby keeps no trial from the only node that runs.
-        List<Node> listed =
-                whole(read).stream()
-                        .filter(node -> kind == Kind.REHEARSAL || !node.absent())
-                        .toList();
+        List<Node> listed = Leftovers.whole(read);
         Optional<String> obstacle =
                 RehearsalLimits.unlistedNodes(read)
                         .or(() -> RehearsalLimits.unreadableNodes(cluster.traits(), listed));
@@ -120,15 +96,14 @@ public final class Rehearsal {
             return result.leaving("Nothing was tried, because " + obstacle.get() + ".");
         }
 
-        List<PlannedNode> nodes = nodes(listed);
-        if (kind == Kind.FIRST_TRIAL && nodes.size() > 1) {
-            return result.leaving("Nothing was tried, because a standby runs plugins by now.");
-        }
+        List<PlannedNode> nodes = leftovers.runningPlugins(listed);
         if (nodes.isEmpty()) {
             return result.leaving("Nothing was tried, because Reseat finds no active node.");
         }
+
         // Only standbys restart when a new mount doesn't start. The active node just refuses it.
-        boolean alone = kind == Kind.FIRST_TRIAL || !cluster.traits().othersRunPlugins();
+        boolean alone = !cluster.traits().othersRunPlugins();
+        List<PluginChange> changes = PluginChange.of(plan);
         for (PluginChange change : changes) {
             nodes.forEach(n -> result = result.with(new Finding(change, n, new Awaited())));
         }
@@ -136,22 +111,22 @@ public final class Rehearsal {
         for (PluginChange change : changes) {
             BiConsumer<PlannedNode, Outcome> report =
                     (node, outcome) -> {
-                        Outcome fair = allowForVariables(outcome, change, kind, hasVariables);
+                        Outcome fair = allowForVariables(outcome, change, hasVariables);
                         result = result.with(new Finding(change, node, fair));
                         publish.accept(result);
                     };
-            BuildRehearsal trial =
+            BuildRehearsal build =
                     new BuildRehearsal(
                             cluster, change, alone ? change.to() : change.from(), nodes, report);
             Optional<String> cannotBegin =
-                    (alone ? Optional.<String>empty() : RehearsalLimits.cannotBegin(change, plan))
+                    RehearsalLimits.cannotBegin(change, plan)
                             .or(() ->
                                     RehearsalLimits.limitedToken(
                                             plan, listed, cluster.readToken()));
             if (cannotBegin.isPresent()) {
-                trial.endAll(cannotBegin.get());
-            } else if (trial.prepare()) {
-                tryOn(plan, change, trial, nodes, kind);
+                build.endAll(cannotBegin.get());
+            } else if (build.prepare()) {
+                tryOn(plan, change, build, nodes);
             }
         }
         publish.accept(result);
@@ -160,200 +135,48 @@ public final class Rehearsal {
 
     /// A failed start says nothing about a build that needs environment variables, unless its file is at fault.
     private static Outcome allowForVariables(
-            Outcome outcome, PluginChange change, Kind kind, Predicate<PluginChange> hasVariables) {
+            Outcome outcome, PluginChange change, Predicate<PluginChange> hasVariables) {
         if (outcome instanceof WouldFail(String words)
-                && !(kind == Kind.REHEARSAL
-                        ? StartText.aboutFile(words)
-                        : StartText.faultOfFile(words))
+                && !StartText.aboutFile(words)
                 && hasVariables.test(change)) {
             return CannotTell.WITHOUT_VARIABLES;
         }
         return outcome;
     }
 
-    private TemporaryMount mount(String name, PluginChange change, String firstVersion) {
-        return new TemporaryMount(
-                name,
-                address,
-                TemporaryMount.nameOf(cluster),
-                cluster.namespace(),
-                change.type(),
-                firstVersion,
-                change.to().version());
-    }
-
     private void tryOn(
-            ReloadPlan plan,
-            PluginChange change,
-            BuildRehearsal trial,
-            List<PlannedNode> nodes,
-            Kind kind) {
-        TemporaryMount mount = mount(TemporaryMount.newName(), change, trial.firstVersion());
+            ReloadPlan plan, PluginChange change, BuildRehearsal build, List<PlannedNode> nodes) {
+        TemporaryMount mount =
+                leftovers.named(TemporaryName.REHEARSAL, change, build.firstVersion());
         try {
-            mounts.add(mount);
+            leftovers.note(mount);
         } catch (IOException e) {
             LOG.log(System.Logger.Level.WARNING, "no note of a temporary mount", e);
-            trial.endAll("Reseat can’t write down what it would have to remove");
+            build.endAll("Reseat can’t write down what it would have to remove");
             return;
         }
         try (RehearsalLog log = new RehearsalLog(records, clock, plan, change, mount, nodes)) {
-            TemporaryMountRequests requests =
-                    new TemporaryMountRequests(cluster, clock, mount, nodes, log::requested);
-            String left;
+            TemporaryMountRequests requests = leftovers.requests(mount, nodes, log::requested);
+            Optional<String> left;
             try {
-                trial.run(mount, requests);
+                build.run(mount, requests);
             } finally {
-                left = remove(mount, requests);
+                left = leftovers.afterRemoval(mount, requests.remove());
+                left.ifPresent(why -> result = result.leaving(why));
             }
-            requests.leftDown().forEach(trial::firstBuildFailed);
-            List<Finding> trials =
-                    result.findings().stream().filter(t -> t.change().equals(change)).toList();
-            for (Finding t : trials) {
-                log.tried(t.node(), t.outcome());
-                result = result.with(new Finding(change, t.node(), t.outcome(), log.run()));
+            requests.leftDown().forEach(build::firstBuildFailed);
+            List<Finding> findings =
+                    result.findings().stream().filter(f -> f.change().equals(change)).toList();
+            for (Finding f : findings) {
+                log.tried(f.node(), f.outcome());
+                result = result.with(new Finding(change, f.node(), f.outcome(), log.run()));
             }
-            log.end(StartText.verdict(change, trials, cluster.traits(), kind, left));
+            List<Check> checks = StartText.checks(change, findings, cluster.traits());
+            log.end(StartText.verdict(findings, checks, left.orElse("")));
         } catch (JournalException e) {
-            mounts.remove(mount);
+            leftovers.forget(mount);
             LOG.log(System.Logger.Level.WARNING, "a rehearsal could not be recorded", e);
-            trial.endAll("Reseat can’t record what it would change on the server");
+            build.endAll("Reseat can’t record what it would change on the server");
         }
-    }
-
-    private RehearsalResult askStandbys(ReloadPlan plan, Trial trial) {
-        PluginChange change = trial.change();
-        TemporaryMount mount =
-                mount(TemporaryMount.newQuestionName(), change, change.to().version());
-        StandbyQuestion question = new StandbyQuestion(cluster, trial, mount);
-        List<PlannedNode> standbys = question.findRedirecting();
-        if (!standbys.isEmpty()) {
-            try {
-                mounts.add(mount);
-                ask(plan, question, mount, standbys);
-            } catch (IOException | JournalException e) {
-                mounts.remove(mount);
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "a question to standbys could not be recorded",
-                        e);
-            }
-        }
-        return new RehearsalResult(question.findings(), result.left());
-    }
-
-    private void ask(
-            ReloadPlan plan,
-            StandbyQuestion question,
-            TemporaryMount mount,
-            List<PlannedNode> standbys)
-            throws JournalException {
-        List<PlannedNode> nodes = withActive(plan.nodes());
-        PluginChange change = question.change();
-        try (RehearsalLog log = new RehearsalLog(records, clock, plan, change, mount, nodes)) {
-            Map<PlannedNode, Answer> answers = question.ask(standbys);
-            answers.forEach((standby, answer) ->
-                    log.requested(standby.asked(), question.request(), answer));
-            if (answers.values().stream().anyMatch(StandbyQuestion::mayHaveSaved)) {
-                removeSaved(mount, answers, log);
-            } else {
-                mounts.remove(mount);
-            }
-            question.findings().forEach(t -> log.tried(t.node(), t.outcome()));
-            log.end(
-                    StartText.verdict(
-                            change,
-                            question.findings(),
-                            cluster.traits(),
-                            Kind.FIRST_TRIAL,
-                            result.left()));
-        }
-    }
-
-    /// A record needs the active node, which a plan for some standbys lacks.
-    private List<PlannedNode> withActive(List<PlannedNode> planned) {
-        if (planned.stream().anyMatch(node -> node.role() == NodeRole.ACTIVE)) {
-            return planned;
-        }
-        Stream<PlannedNode> active =
-                whole(cluster.readNodes()).stream().filter(Node::active).map(PlannedNode::of);
-        return Stream.concat(active, planned.stream()).toList();
-    }
-
-    /// Removes the mount that a question has made, usually because its standby has just become active.
-    private void removeSaved(
-            TemporaryMount mount, Map<PlannedNode, Answer> answers, RehearsalLog log) {
-        List<PlannedNode> nodes = nodes(whole(cluster.readNodes()));
-        if (nodes.stream().noneMatch(node -> node.role() == NodeRole.ACTIVE)) {
-            result =
-                    result.leaving(
-                            "Reseat finds no active node, and will remove %s when it next connects."
-                                    .formatted(mount.path()));
-            return;
-        }
-        TemporaryMountRequests requests =
-                new TemporaryMountRequests(cluster, clock, mount, nodes, log::requested);
-        answers.forEach((standby, answer) -> {
-            if (requests.savedOnlyAtStandby(answer)) {
-                requests.unmountAt(standby);
-            } else if (requests.madeBy(answer)) {
-                requests.awaitStarted(nodes);
-            }
-        });
-        if (answers.values().stream().anyMatch(Answer.Lost.class::isInstance)) {
-            // That request may still make the mount, so the next connection looks again.
-            requests.remove().ifPresent(left -> result = result.leaving(left));
-        } else {
-            remove(mount, requests);
-        }
-    }
-
-    /// Returns why something is left, as a sentence. Empty if nothing is.
-    private String remove(TemporaryMount mount, TemporaryMountRequests requests) {
-        Optional<String> left = requests.remove();
-        if (left.isEmpty()) {
-            mounts.remove(mount);
-        } else {
-            result = result.leaving(left.get());
-        }
-        return left.orElse("");
-    }
-
-    /// Removes what earlier rehearsals left on this cluster, for example because Reseat crashed. The result says
-    /// what is still there.
-    public RehearsalResult removeLeftovers() {
-        List<TemporaryMount> left =
-                mounts.all().stream()
-                        .filter(m -> m.isOn(address, cluster))
-                        .filter(m -> m.namespace().equals(cluster.namespace()))
-                        .toList();
-        List<PlannedNode> nodes = left.isEmpty() ? List.of() : nodes(whole(cluster.readNodes()));
-        if (!nodes.isEmpty()) {
-            for (TemporaryMount mount : left) {
-                TemporaryMountRequests requests =
-                        new TemporaryMountRequests(cluster, clock, mount, nodes, (_, _, _) -> {});
-                // Such a mount keeps its plugin until a failover has shown it to the active node.
-                if (!requests.isOnlyOnStandby()) {
-                    remove(mount, requests);
-                }
-            }
-        }
-        return result;
-    }
-
-    /// Empty if the whole list can't be read.
-    private static List<Node> whole(Part<List<Node>> read) {
-        return read instanceof Part.Known<List<Node>> k ? k.value() : List.of();
-    }
-
-    /// The nodes that run plugins. A standby passes changes on to an active node that has no route.
-    private List<PlannedNode> nodes(List<Node> all) {
-        return all.stream()
-                .filter(n -> n.active() || cluster.traits().othersRunPlugins())
-                .map(n ->
-                        n.active() && n.unrouted()
-                                ? n.routed(cluster.entry(), Node.Way.PASSED_ON)
-                                : n)
-                .map(PlannedNode::of)
-                .toList();
     }
 }

@@ -22,7 +22,7 @@ import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.PlannedRequest;
 import java.util.List;
 
-/// Records the rehearsal of one build as a run of its own, because it changes the server.
+/// Records the rehearsal or trial of one build as a run of its own, because it starts a plugin.
 final class RehearsalLog implements AutoCloseable {
     private final ReloadPlan plan;
     private final Journal.RunLog log;
@@ -53,7 +53,7 @@ final class RehearsalLog implements AutoCloseable {
                                 from.traits(),
                                 "",
                                 from.by(),
-                                "",
+                                from.note(),
                                 from.kubernetes(),
                                 from.clusterId(),
                                 from.bastion(),

@@ -36,7 +36,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Describes where new builds start: as checks of a plan, and as the verdict of a rehearsal. Pure.
+/// Describes where new builds start: as checks of a plan, and as a verdict. Pure.
 public final class StartText {
     /// Causes that no environment variable can mend.
     private static final Pattern FILE =
@@ -64,11 +64,11 @@ public final class StartText {
                     "fork/exec|verifying checksum|validating the command path|error loading shared librar"
                             + "|error while loading shared librar|not owned by my uid|has insecure permissions");
 
-    /// The kind of start decides what a failure says, and what the user does after its cure.
-    enum Kind {
-        REHEARSAL,
-        /// See [Trial]. It fails only for causes that a reload would meet too.
-        FIRST_TRIAL
+    /// Explains a failed start, and says what to do about it.
+    @FunctionalInterface
+    interface Cause {
+        /// @param nodes those to name; empty for a text that tells only whether two causes are the same
+        String of(Finding failed, String words, List<String> nodes);
     }
 
     private StartText() {}
@@ -123,7 +123,7 @@ public final class StartText {
                     known.stream().filter(t -> t.change().startsAs(change)).toList();
             long starts = findings.stream().filter(t -> t.outcome() instanceof Starts).count();
             start &= starts == plan.nodes().size() || !changes.contains(change);
-            checks.addAll(checks(change, findings, plan.traits(), Kind.REHEARSAL));
+            checks.addAll(checks(change, findings, plan.traits()));
         }
         if (!changes.isEmpty()) {
             Rehearsal.objection(plan.traits())
@@ -144,16 +144,11 @@ public final class StartText {
         return new StartEvidence(checks, start, missing, Map.of(), notPermitted);
     }
 
-    /// Returns the verdict of a rehearsal of one build.
+    /// Returns the verdict on one build.
     ///
+    /// @param checks about these findings, worst first
     /// @param left why something is still on the server, as a sentence; empty if nothing is
-    static Verdict verdict(
-            PluginChange change,
-            List<Finding> findings,
-            ServerTraits traits,
-            Kind kind,
-            String left) {
-        List<Check> checks = checks(change, findings, traits, kind);
+    static Verdict verdict(List<Finding> findings, List<Check> checks, String left) {
         long failed = findings.stream().filter(Finding::fails).count();
         Verdict.Word word =
                 failed == findings.size()
@@ -182,46 +177,57 @@ public final class StartText {
         };
     }
 
-    /// Returns one check for all nodes with the same result, worst first.
-    static List<Check> checks(
-            PluginChange change, List<Finding> findings, ServerTraits traits, Kind kind) {
+    /// Returns one check for all nodes with the same result of a rehearsal, worst first.
+    static List<Check> checks(PluginChange change, List<Finding> findings, ServerTraits traits) {
+        Cause cause =
+                (failed, words, nodes) ->
+                        explained(words, traits.product(), nodes, failed.node().asked())
+                                + (mayLeaveProcess(words) ? PROCESS_LEFT : "");
+        List<Check> checks = new ArrayList<>(problems(change, findings, traits, cause));
+        List<Finding> starts =
+                findings.stream().filter(f -> f.outcome() instanceof Starts).toList();
+        if (!starts.isEmpty()) {
+            boolean all = starts.size() == findings.size() && starts.size() > 1;
+            String where = all ? "all " + Plurals.of(starts.size(), "node") : names(starts);
+            checks.add(
+                    check(
+                            Check.Level.PASS,
+                            Check.Code.STARTS_ON_NODES,
+                            change.label() + " starts on " + where + ".",
+                            starts));
+        }
+        return checks;
+    }
+
+    /// Returns one check for all nodes with the same failure, and then for those without a result.
+    static List<Check> problems(
+            PluginChange change, List<Finding> findings, ServerTraits traits, Cause cause) {
         String build = change.label();
         Map<String, List<Finding>> fails = new LinkedHashMap<>();
         Map<String, List<Finding>> unknown = new LinkedHashMap<>();
-        List<Finding> starts = new ArrayList<>();
         for (Finding t : findings) {
             switch (t.outcome()) {
-                case Awaited _ -> {}
-                case Starts _ -> starts.add(t);
-                case Fails f -> add(fails, cause(f, List.of(), t, traits, kind), t);
+                case Awaited _, Starts _ -> {}
+                case Fails f -> add(fails, cause.of(t, f.words(), List.of()), t);
                 case CannotTell c -> add(unknown, c.explanation(), t);
             }
         }
+
         List<Check> checks = new ArrayList<>();
-        String harm =
-                change.type() == PluginType.DATABASE
-                        ? ", so no connection can open with it there. "
-                        : traits.afterFailure() == AfterFailure.STAYS_DEAD
-                                ? ", so a reload would take its mounts down there. "
-                                : ". ";
         OtherNodes others = new OtherNodes();
-        fails.values()
-                .forEach(at -> {
-                    Finding first = at.getFirst();
-                    List<String> nodes = at.stream().map(t -> t.node().name()).toList();
-                    Fails failure = (Fails) first.outcome();
-                    String why =
-                            others.once(
-                                    failure.words(), cause(failure, nodes, first, traits, kind));
-                    String text =
-                            build
-                                    + " doesn’t start on "
-                                    + names(at)
-                                    + harm
-                                    + crash(change, at, traits)
-                                    + why;
-                    checks.add(check(Check.Level.WARNING, Check.Code.FAILS_ON_NODE, text, at));
-                });
+        for (List<Finding> at : fails.values()) {
+            List<String> nodes = at.stream().map(t -> t.node().name()).toList();
+            String words = ((Fails) at.getFirst().outcome()).words();
+            String text =
+                    "%s doesn’t start on %s%s. %s%s"
+                            .formatted(
+                                    build,
+                                    names(at),
+                                    harm(change, words, traits),
+                                    crash(change, at, traits),
+                                    others.once(words, cause.of(at.getFirst(), words, nodes)));
+            checks.add(check(Check.Level.WARNING, Check.Code.FAILS_ON_NODE, text, at));
+        }
         unknown.forEach((why, at) ->
                 checks.add(
                         check(
@@ -230,25 +236,19 @@ public final class StartText {
                                 "It’s unknown whether %s starts on %s: %s"
                                         .formatted(build, names(at), why),
                                 at)));
-        if (!starts.isEmpty()) {
-            // A question to the standbys leaves the active node out.
-            boolean all =
-                    kind == Kind.REHEARSAL && starts.size() == findings.size() && starts.size() > 1;
-            String where = all ? "all " + Plurals.of(starts.size(), "node") : names(starts);
-            checks.add(
-                    check(
-                            Check.Level.PASS,
-                            Check.Code.STARTS_ON_NODES,
-                            build + " starts on " + where + ".",
-                            starts));
-        }
         return checks;
     }
 
-    private static String cause(
-            Fails failure, List<String> nodes, Finding at, ServerTraits traits, Kind kind) {
-        return explained(failure.words(), traits.product(), nodes, at.node().asked(), kind)
-                + (mayLeaveProcess(failure.words()) ? PROCESS_LEFT : "");
+    /// Returns a clause, or nothing. Only a fault of the file is certain, because a plugin can fail beside its old process.
+    private static String harm(PluginChange change, String words, ServerTraits traits) {
+        if (change.type() == PluginType.DATABASE) {
+            return ", so no connection can open with it there";
+        }
+        if (traits.afterFailure() != AfterFailure.STAYS_DEAD) {
+            return "";
+        }
+        return ", so a reload %s take its mounts down there"
+                .formatted(faultOfFile(words) ? "would" : "may");
     }
 
     /// Names the standbys that such a mount can crash. Empty if there is none.
@@ -271,7 +271,7 @@ public final class StartText {
         to.computeIfAbsent(why, _ -> new ArrayList<>()).add(finding);
     }
 
-    private static String names(List<Finding> at) {
+    static String names(List<Finding> at) {
         return Plurals.some(at.stream().map(t -> t.node().name()).toList());
     }
 
@@ -288,7 +288,7 @@ public final class StartText {
     }
 
     /// Returns true if the program may have started, and failed only while it made its backend.
-    private static boolean mayLeaveProcess(String words) {
+    static boolean mayLeaveProcess(String words) {
         return !aboutFile(words) && !ENDED.matcher(words).find();
     }
 
@@ -312,24 +312,21 @@ public final class StartText {
     /// Explains a server's words, or quotes their beginning.
     public static String explained(
             String words, Product product, List<String> nodes, NodeAddress node) {
-        return explained(words, product, nodes, node, Kind.REHEARSAL);
-    }
-
-    private static String explained(
-            String words, Product product, List<String> nodes, NodeAddress node, Kind kind) {
-        String quoted = shortened(words);
-        String says = "The server says: " + quoted + (quoted.matches(".*[.!?…]") ? "" : ".");
-        String caveat = aboutFile(words) || kind == Kind.FIRST_TRIAL ? "" : NO_ENVIRONMENT;
+        String caveat = aboutFile(words) ? "" : NO_ENVIRONMENT;
         return PluginErrorGuide.explain(
                         words,
                         product,
                         nodes,
                         node,
                         Optional.empty(),
-                        kind == Kind.REHEARSAL
-                                ? PluginErrorGuide.Request.REHEARSAL
-                                : PluginErrorGuide.Request.TRIAL)
+                        PluginErrorGuide.Request.REHEARSAL)
                 .map(advice -> advice.sentences() + caveat)
-                .orElse(OtherNodes.addTo(says + caveat));
+                .orElse(OtherNodes.addTo(quoted(words) + caveat));
+    }
+
+    /// Quotes the beginning of a server's words, as a sentence.
+    static String quoted(String words) {
+        String quoted = shortened(words);
+        return "The server says: " + quoted + (quoted.matches(".*[.!?…]") ? "" : ".");
     }
 }

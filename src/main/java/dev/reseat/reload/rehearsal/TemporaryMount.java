@@ -15,15 +15,15 @@ import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginProgram;
 import dev.reseat.vault.plugins.PluginType;
-import dev.reseat.vault.snapshot.Capabilities;
+import dev.reseat.vault.plugins.TemporaryName;
 import java.util.List;
-import java.util.UUID;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// A mount that exists only for a rehearsal, and the requests that make and remove it. Its plugin is registered under a name
 /// of its own, because mounts of the same plugin can share a process, and a reload of one would interrupt the others.
 ///
-/// The mount of a [StandbyQuestion] has the real plugin instead, and exists only after a failover.
+/// A trial's [TemporaryName] stands for less: a mount of the real plugin, or only a catalog entry.
 ///
 /// @param name the name of the mount, and of its own plugin
 /// @param address of the connection that made it
@@ -38,21 +38,18 @@ public record TemporaryMount(
         PluginType type,
         String first,
         String tried) {
+    private static final String CATALOG = "/v1/sys/plugins/catalog/";
+
     private static final String ABOUT =
             "Made by Reseat to try a plugin version. Reseat removes it, at the latest when it next connects.";
 
-    private static final String QUESTION = Capabilities.REHEARSAL + "ask-";
-
-    static String newQuestionName() {
-        return QUESTION + UUID.randomUUID().toString().substring(0, 8);
-    }
-
     boolean hasOwnPlugin() {
-        return !name.startsWith(QUESTION);
+        return !TemporaryName.of(name).equals(Optional.of(TemporaryName.QUESTION));
     }
 
-    static String newName() {
-        return Capabilities.REHEARSAL + UUID.randomUUID().toString().substring(0, 8);
+    /// Returns true for a [CatalogCopy], which belongs to no namespace.
+    public boolean onlyInCatalog() {
+        return TemporaryName.of(name).equals(Optional.of(TemporaryName.COPY));
     }
 
     /// Returns the name that a cluster has given itself. Adds a Kubernetes context, because address and name can be equal in two.
@@ -77,20 +74,37 @@ public record TemporaryMount(
     }
 
     PlannedRequest register(String version, PluginProgram program) {
-        String args =
-                program.args().stream()
-                        .map(PlannedRequests::quoted)
-                        .collect(Collectors.joining(","));
+        String body =
+                entry(version, program.command(), program.sha256(), program.args(), List.of());
         return PlannedRequests.request(
-                "POST",
-                catalog(),
-                Namespace.ROOT,
-                "{%s\"command\":%s,\"args\":[%s],\"sha256\":%s}"
-                        .formatted(
-                                version.isEmpty() ? "" : "\"version\":" + quoted(version) + ",",
-                                quoted(program.command()),
-                                args,
-                                quoted(program.sha256())));
+                "POST", CATALOG + type.word() + "/" + name, Namespace.ROOT, body);
+    }
+
+    PlannedRequest registerWithoutType(
+            String file, String sha256, List<String> arguments, List<String> variables) {
+        String body = entry(tried, file, sha256, arguments, variables);
+        return PlannedRequests.request("POST", CATALOG + name, Namespace.ROOT, body);
+    }
+
+    private static String entry(
+            String version,
+            String file,
+            String sha256,
+            List<String> arguments,
+            List<String> variables) {
+        return "{%s\"command\":%s,\"args\":%s,%s\"sha256\":%s}"
+                .formatted(
+                        version.isEmpty() ? "" : "\"version\":" + quoted(version) + ",",
+                        quoted(file),
+                        array(arguments),
+                        variables.isEmpty() ? "" : "\"env\":" + array(variables) + ",",
+                        quoted(sha256));
+    }
+
+    private static String array(List<String> texts) {
+        return texts.stream()
+                .map(PlannedRequests::quoted)
+                .collect(Collectors.joining(",", "[", "]"));
     }
 
     PlannedRequest mount() {
@@ -120,12 +134,12 @@ public record TemporaryMount(
     }
 
     PlannedRequest deregister(String version) {
-        return PlannedRequests.ofCatalog(
-                ReloadTarget.CatalogEntry.removed(type, name, new PluginBuild(version, "")));
+        return deregister(type, version);
     }
 
-    private String catalog() {
-        return "/v1/sys/plugins/catalog/" + type.word() + "/" + name;
+    PlannedRequest deregister(PluginType savedAs, String version) {
+        return PlannedRequests.ofCatalog(
+                ReloadTarget.CatalogEntry.removed(savedAs, name, new PluginBuild(version, "")));
     }
 
     private String table() {

@@ -22,7 +22,7 @@ import java.util.Optional;
 /// Changes one temporary mount on the servers. Changes to the whole cluster go to the active node.
 ///
 /// A standby of OpenBao 2.7.2 ends its whole process when something writes to a mount, or unmounts it, that is down there. So
-/// whatever fails goes back to the first version at once, and nothing that is down is unmounted.
+/// whatever fails goes back to the first version at once, and beside standbys nothing that is down is unmounted.
 final class TemporaryMountRequests {
     private static final Duration LATE = Duration.ofSeconds(15);
     private static final Duration BETWEEN_READINGS = Duration.ofMillis(100);
@@ -257,9 +257,9 @@ final class TemporaryMountRequests {
         }
         MountReading seen = cluster.readMount(active, mount.path());
         if (seen instanceof MountReading.Own own && mount.is(own)) {
-            Optional<String> error = unmount();
-            if (error.isPresent()) {
-                return left(error.get());
+            Optional<String> left = unmount();
+            if (left.isPresent()) {
+                return left;
             }
         } else if (!(seen instanceof MountReading.NoMount || seen instanceof MountReading.Own)) {
             return left("it can’t be read");
@@ -283,16 +283,30 @@ final class TemporaryMountRequests {
                                         && mount.is(own));
     }
 
+    /// Returns a sentence if the mount is left.
     private Optional<String> unmount() {
+        if (nodes.size() > 1) {
+            reviveAll();
+        }
+        if (!leftDown.isEmpty()) {
+            var down = leftDown.entrySet().iterator().next();
+            return left("it is down on " + down.getKey().name() + ": " + down.getValue());
+        }
+        Answer answer = ask(active, mount.unmount());
+        if (answer instanceof Answer.Refused refused && refused.status() == 403) {
+            return Optional.of(
+                    "Reseat has made the mount %s, and your token may not remove it. Disable it with another token."
+                            .formatted(mount.path()));
+        }
+        return error(answer).flatMap(this::left);
+    }
+
+    private void reviveAll() {
         for (PlannedNode node : nodes) {
             if (probe(node) instanceof Probe.Down) {
                 revive(node).ifPresent(error -> leftDown.put(node, error));
             }
         }
-        return leftDown.entrySet().stream()
-                .findFirst()
-                .map(down -> "it is down on " + down.getKey().name() + ": " + down.getValue())
-                .or(() -> send(mount.unmount()));
     }
 
     /// Returns the error of each node on which [#remove] couldn't start the first version again.

@@ -1,2 +1,2 @@
-/// Tries a new plugin version on every node at a temporary mount, in [Rehearsal].
+/// Tries a plugin's build before its reload: at a temporary mount in [Rehearsal], and without one in [TrialRunner].
 package dev.reseat.reload.rehearsal;

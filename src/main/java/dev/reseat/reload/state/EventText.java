@@ -18,8 +18,6 @@ import java.util.List;
 
 /// Describes an event in one line. The window, the tour and the reports use the same text.
 public final class EventText {
-    /// Describes a [ReloadEvent.Requested#expectedRedirect].
-    public static final String EXPECTED_REDIRECT = "307, so the running build starts there";
 
     private EventText() {}
 
@@ -64,8 +62,12 @@ public final class EventText {
                     e.node().isEmpty() ? "No node took over" : e.node() + " is active now";
             case ReloadEvent.CheckedAgain e -> "Checked again: " + checkedAgain(e, run);
             case ReloadEvent.Requesting e -> e.request() + " saved, not sent yet";
-            case ReloadEvent.Requested e when e.expectedRedirect(plan) ->
-                    e.request() + ": " + name(e.asked(), plan) + " answered " + EXPECTED_REDIRECT;
+            case ReloadEvent.Requested e when e.expected(plan).isPresent() ->
+                    e.request()
+                            + ": "
+                            + name(e.asked(), plan)
+                            + " answered "
+                            + e.expected(plan).orElseThrow();
             case ReloadEvent.Requested e ->
                     e.request() + ": " + answer(name(e.asked(), plan), e.answer());
             case ReloadEvent.Tried e -> tried(e, plan);
@@ -298,7 +300,7 @@ public final class EventText {
             case ReloadEvent.Answered e -> weight(e.answer());
             case ReloadEvent.Requesting _ -> Weight.PLAIN;
             case ReloadEvent.Requested e ->
-                    e.expectedRedirect(plan) ? Weight.PLAIN : weight(e.answer());
+                    e.expected(plan).isPresent() ? Weight.PLAIN : weight(e.answer());
             case ReloadEvent.Tried e ->
                     e.result() instanceof Probe.Serves ? Weight.GOOD : weight(e.result());
             case ReloadEvent.Read e -> plan.traits().failed(e.build()) ? Weight.BAD : Weight.PLAIN;

@@ -85,6 +85,12 @@ final class VerdictWithoutCells {
     }
 
     private static Verdict interrupted(ReloadTarget.Rehearsal rehearsal) {
+        if (rehearsal.trial()) {
+            return new Verdict(
+                    UNKNOWN,
+                    "This trial has no result, because Reseat closed before it ended.",
+                    "If it has left something on the server, Reseat removes that when it next connects.");
+        }
         return new Verdict(
                 UNKNOWN,
                 "This rehearsal has no result, because Reseat closed before it ended.",

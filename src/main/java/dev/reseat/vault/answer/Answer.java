@@ -21,7 +21,7 @@ public sealed interface Answer {
     ///
     /// @param status 400 on OpenBao from 2.6, otherwise 500
     /// @param words the complete error text of the server
-    /// @param items the failed mounts that the text names
+    /// @param items the failed starts that the text names
     record Failed(int status, String words, List<Item> items) implements Answer {
         public Failed {
             items = List.copyOf(items);
@@ -35,7 +35,7 @@ public sealed interface Answer {
 
     /// A mount that an error text names.
     ///
-    /// @param mount as the server spells it
+    /// @param mount as the server spells it; empty for a registration without a type, whose program starts without one
     /// @param cause the server's words for this mount
     record Item(String mount, String cause) {}
 

@@ -43,6 +43,11 @@ public record MountPath(String value) implements Comparable<MountPath> {
         return value.startsWith(AUTH);
     }
 
+    /// Returns true if a rehearsal or trial has made it. Such a mount is removed, and never worth a reload.
+    public boolean temporary() {
+        return TemporaryName.of(this).isPresent();
+    }
+
     public PluginType type() {
         return isAuth() ? PluginType.AUTH : PluginType.SECRET;
     }

@@ -17,6 +17,9 @@ public record PluginProgram(
         String image,
         String runtime,
         EntrySource source) {
+    /// A variable with which Go's runtime, from 1.19, ends a program before any of its code runs.
+    public static final String ENDS_AT_ONCE = "GOMEMLIMIT=reseat";
+
     private static final Pattern MISSING =
             Pattern.compile("validating the command path|no such file", Pattern.CASE_INSENSITIVE);
 

@@ -4,6 +4,7 @@ import dev.reseat.text.HiddenCharacters;
 import dev.reseat.vault.answer.PlannedRequest;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.plugins.TemporaryName;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -27,8 +28,8 @@ public record Capabilities(Map<String, Set<String>> byPath, boolean onlyGlobal) 
     /// The path on which a step-down needs `update` and `sudo`. Only the root namespace has it.
     public static final String STEP_DOWN = "sys/step-down";
 
-    /// The beginning of all names that a rehearsal makes.
-    public static final String REHEARSAL = "reseat-rehearsal-";
+    /// The beginning of the path on which a trial registers a copy without a type.
+    public static final String COPY = "sys/plugins/catalog/" + TemporaryName.PREFIX;
 
     /// One capability on one path, as a policy grants it.
     public record Right(String capability, String path) {
@@ -72,6 +73,8 @@ public record Capabilities(Map<String, Set<String>> byPath, boolean onlyGlobal) 
                 STEP_DOWN,
                 program(PluginType.SECRET),
                 program(PluginType.AUTH),
+                program(PluginType.DATABASE),
+                COPY,
                 mount(PluginType.SECRET),
                 mount(PluginType.AUTH));
     }
@@ -99,19 +102,35 @@ public record Capabilities(Map<String, Set<String>> byPath, boolean onlyGlobal) 
     }
 
     private static String program(PluginType type) {
-        return entry(type, REHEARSAL);
+        return entry(type, TemporaryName.PREFIX);
     }
 
     /// The beginning of the path on which a temporary mount is made.
     public static String mount(PluginType type) {
-        return (type == PluginType.AUTH ? "sys/auth/" : "sys/mounts/") + REHEARSAL;
+        return (type == PluginType.AUTH ? "sys/auth/" : "sys/mounts/") + TemporaryName.PREFIX;
     }
 
-    /// Returns true if the token may send the request for a temporary mount, and remove one that a failover has made.
-    public boolean mayAskStandby(PluginType type) {
-        return may("update", mount(type))
-                && may("delete", mount(type))
-                && (type != PluginType.AUTH || may("sudo", mount(type)));
+    /// Names what the token lacks to ask a standby for a temporary mount. Empty if it lacks nothing.
+    public Optional<String> lackingToAsk(PluginType type) {
+        return type == PluginType.AUTH
+                ? lackingBelow(mount(type), "update", "sudo")
+                : lackingBelow(mount(type), "update");
+    }
+
+    /// Names what the token lacks to register a copy without a type, and to remove it. Empty if it lacks nothing.
+    public Optional<String> lackingToCopy(PluginType type) {
+        return Stream.of(
+                        lackingBelow(COPY, "update", "sudo"),
+                        lackingBelow(program(type), "delete", "sudo"))
+                .flatMap(Optional::stream)
+                .reduce((one, other) -> one + ", and " + other);
+    }
+
+    private Optional<String> lackingBelow(String prefix, String... capabilities) {
+        List<String> lacking = Stream.of(capabilities).filter(c -> !may(c, prefix)).toList();
+        return lacking.isEmpty()
+                ? Optional.empty()
+                : Optional.of(String.join(" and ", lacking) + " on " + prefix + "*");
     }
 
     /// Returns true if the token may register and mount a plugin of this type for a rehearsal, and remove both.

@@ -39,6 +39,26 @@ class ReloadAnswerParserTest {
         assertTrue(assertInstanceOf(Answer.Lost.class, answer).suspect());
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "403 | fork/exec /plugins/docs: permission denied",
+                "403 | error verifying checksum: open /plugins/docs: permission denied",
+                "500 | 2 errors occurred:\\n\\t* no region\\n\\t* no key"
+            })
+    void ofARegistrationWithoutATypeOnlyTheLastErrorCounts(int status, String last) {
+        String asDatabase =
+                "failed to load plugin as database v%d: Unrecognized remote plugin message: \\nNo lines\\n";
+        String body =
+                "{\"errors\":[\"3 errors occurred:\\n\\t* %s\\n\\t* %s\\n\\t* %s\\n\\n\"]}"
+                        .formatted(asDatabase.formatted(5), asDatabase.formatted(4), last);
+
+        Answer.Failed failed = assertInstanceOf(Answer.Failed.class, answer(BY_NAME, status, body));
+
+        assertEquals(List.of(new Answer.Item("", last.translateEscapes())), failed.items());
+    }
+
     @Test
     void aControlGroupHoldsTheRequestAndOnlyTheAccessorIsKept() {
         Answer.Refused held =

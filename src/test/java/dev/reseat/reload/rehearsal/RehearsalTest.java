@@ -620,7 +620,7 @@ class RehearsalTest {
                         assertEquals(
                                 new CannotTell(
                                         Plans.NEW.label()
-                                                + " runs in a container, which a rehearsal can’t start"),
+                                                + " runs in a container, which no copy of its entry can start"),
                                 o));
         assertEquals(List.of(), sent());
     }
@@ -781,7 +781,7 @@ class RehearsalTest {
         kept.add(behindTheSameTunnel);
         cluster.reads((_, _, _) -> new MountReading.Own(Plans.OLD, "", "kv_1234"));
 
-        new Rehearsal(cluster, HERE, clock, kept, journal::begin).removeLeftovers();
+        new Leftovers(cluster, HERE, clock, kept).removeAll();
 
         assertEquals(List.of(elsewhere, behindTheSameTunnel), kept.all());
         assertTrue(sent().stream().noneMatch(s -> s.contains("mounts/")), sent()::toString);
@@ -796,7 +796,7 @@ class RehearsalTest {
         cluster.through(new Tunnel.Kubernetes("restored", "vault", "vault-0"));
         cluster.reads((_, _, _) -> new MountReading.NoMount());
 
-        new Rehearsal(cluster, HERE, clock, kept, journal::begin).removeLeftovers();
+        new Leftovers(cluster, HERE, clock, kept).removeAll();
 
         assertEquals(List.of(inProd), kept.all());
     }
@@ -1043,17 +1043,17 @@ class RehearsalTest {
     @Test
     void aMountThatStaysOnAStandbyIsNamedAndKeepsItsPluginUntilAFailover() {
         standbySavesTheMount(failed("no database"));
-        Rehearsal later = new Rehearsal(cluster, HERE, clock, kept, journal::begin);
+        Leftovers later = new Leftovers(cluster, HERE, clock, kept);
 
         String left = run().left();
-        later.removeLeftovers();
+        later.removeAll();
 
         assertTrue(
                 left.contains(kept.all().getFirst().name() + "/ from bao-1 (no database)"), left);
         assertEquals("bao-1 DELETE mounts/x", sent().getLast());
 
         cluster.reads((_, mount, _) -> new MountReading.Own(Plans.OLD, "", "x_" + mount));
-        later.removeLeftovers();
+        later.removeAll();
 
         assertTrue(sent().contains("bao-0 DELETE mounts/x"), sent()::toString);
         assertEquals(List.of(), kept.all());

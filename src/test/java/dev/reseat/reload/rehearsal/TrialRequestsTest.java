@@ -13,11 +13,13 @@ import dev.reseat.fakes.MemoryJournal;
 import dev.reseat.fakes.MemoryTemporaryMounts;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.ScriptedCluster;
+import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
+import dev.reseat.reload.Verdict;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
 import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
@@ -26,26 +28,39 @@ import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.MountReading;
+import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.PlannedRequest;
-import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.answer.Probe;
+import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.plugins.TemporaryName;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The requests of a trial before a plan, and what their answers mean.
 class TrialRequestsTest {
     private static final Answer DONE = new Answer.Done(204, "", "", List.of());
+
+    private static final String ENDED =
+            "Unrecognized remote plugin message: \nFailed to read any lines";
+    private static final String COPIES = "/v1/sys/plugins/catalog/reseat-rehearsal-";
 
     private final FakeClock clock = new FakeClock();
     private final ReloadPlan plan = Plans.changing(BAO_2_7, ReloadScope.GLOBAL, Pace.CAREFUL, 2);
     private final MemoryTemporaryMounts kept = new MemoryTemporaryMounts();
     private final MemoryJournal journal = new MemoryJournal();
     private final ScriptedCluster cluster = new ScriptedCluster(plan, clock);
-    private final Rehearsal rehearsal =
-            new Rehearsal(cluster, Example.address("bao-0"), clock, kept, journal::begin);
+    private final Leftovers leftovers =
+            new Leftovers(cluster, Example.address("bao-0"), clock, kept);
+    private final TrialRunner runner =
+            new TrialRunner(cluster, Example.address("bao-0"), clock, kept, journal::begin);
 
     TrialRequestsTest() {
         cluster.programs((_, _) ->
@@ -69,21 +84,45 @@ class TrialRequestsTest {
         });
     }
 
-    private List<Outcome> tryFirst(List<PlannedNode> standbys, boolean hasOptions) {
-        return outcomes(
-                new Trial(
-                        PluginChange.of(plan).getFirst(),
-                        standbys,
-                        Set.copyOf(standbys),
-                        hasOptions));
+    private Trial trial(Trial.Copy copy, List<PlannedNode> standbys, boolean hasOptions) {
+        return new Trial(
+                PluginChange.of(plan).getFirst(),
+                copy,
+                Optional.of("docs"),
+                standbys,
+                Set.copyOf(standbys),
+                hasOptions);
+    }
+
+    private TrialResult run(Trial trial) {
+        return runner.run(plan, List.of(trial)).getFirst();
     }
 
     private List<Outcome> outcomes(Trial trial) {
-        return rehearsal.tryFirst(plan, trial).findings().stream().map(Finding::outcome).toList();
+        return run(trial).findings().stream().map(Finding::outcome).toList();
     }
 
     private List<Outcome> ask(boolean hasOptions) {
-        return tryFirst(plan.nodes().subList(1, 3), hasOptions);
+        return outcomes(trial(Trial.Copy.NONE, plan.nodes().subList(1, 3), hasOptions));
+    }
+
+    private static Answer failedStart(String words) {
+        return new Answer.Failed(500, words, List.of(new Answer.Item("", words)));
+    }
+
+    private void copyGets(Answer answer) {
+        cluster.intercepts((_, request) ->
+                request.path().startsWith(COPIES) ? Optional.of(answer) : Optional.empty());
+    }
+
+    private List<Check> checks(Trial.Copy copy, boolean hasOptions) {
+        return TrialText.checks(run(trial(copy, List.of(), hasOptions)), plan);
+    }
+
+    private List<String> lines() {
+        return cluster.sends().stream()
+                .map(r -> r.method() + " " + r.path().replaceFirst("reseat-rehearsal-[\\w-]+", "x"))
+                .toList();
     }
 
     private List<PlannedRequest> sent(String method, String path) {
@@ -101,7 +140,7 @@ class TrialRequestsTest {
         assertEquals(4, cluster.sends().size());
         assertTrue(cluster.sends().stream().allMatch(PlannedRequest::forbidsForwarding));
         assertTrue(sent("POST", "/v1/sys/mounts/").getFirst().body().contains("\"type\":\"docs\""));
-        assertEquals(2, journal.events(ReloadEvent.Requested.class).size());
+        assertEquals(4, journal.events(ReloadEvent.Requested.class).size());
         assertEquals(List.of(), kept.all());
     }
 
@@ -134,6 +173,8 @@ class TrialRequestsTest {
         Trial trial =
                 new Trial(
                         PluginChange.of(plan).getFirst(),
+                        Trial.Copy.NONE,
+                        Optional.empty(),
                         standbys,
                         Set.of(standbys.getFirst()),
                         false);
@@ -165,7 +206,7 @@ class TrialRequestsTest {
         assertEquals(List.of(), sent("DELETE", "/v1/sys/mounts/"));
 
         cluster.reads((_, _, _) -> new MountReading.Own(Plans.NEW, Plans.NEW.version(), "docs_1f"));
-        rehearsal.removeLeftovers();
+        leftovers.removeAll();
 
         assertEquals(1, sent("DELETE", "/v1/sys/mounts/").size());
         assertEquals(List.of(), kept.all());
@@ -180,30 +221,238 @@ class TrialRequestsTest {
         assertEquals(List.of(), sent("POST", "/v1/"));
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "fork/exec /plugins/docs: permission denied, true",
-        "fork/exec /plugins/docs: exec format error, true",
-        "checksums did not match, true",
-        "Unrecognized remote plugin message, false",
-        "rpc error: code = Unknown desc = open /etc/docs/.conf: no such file or directory, false"
-    })
-    void aSingleNodeStartsOnlyTheNewBuildAndFailsOnlyForItsFile(String words, boolean fails) {
-        cluster.nodes(() -> Example.known(List.of(Example.node("bao-0", NodeRole.ACTIVE))))
-                .intercepts((_, request) ->
-                        request.path().startsWith("/v1/sys/mounts/")
-                                ? Optional.of(failed(words))
-                                : Optional.empty());
+    @Test
+    void aMountThatTheTokenMayNotRemoveIsNamed() {
+        cluster.intercepts((_, request) -> {
+            if (request.path().contains("cubbyhole")) {
+                return Optional.of(REDIRECT);
+            }
+            return Optional.of(
+                    request.method().equals("POST")
+                            ? DONE
+                            : new Answer.Refused(403, "permission denied", "no policy"));
+        });
 
-        assertEquals(fails, tryFirst(List.of(), false).getFirst() instanceof WouldFail);
-        assertFalse(
-                cluster.sends().stream()
-                        .anyMatch(request -> request.body().contains(Plans.OLD.version())));
+        String left =
+                run(trial(Trial.Copy.NONE, plan.nodes().subList(1, 2), false)).left().getFirst();
+
+        assertTrue(
+                left.contains(kept.all().getFirst().name() + "/, and your token may not remove it"),
+                left);
     }
 
     @Test
-    void nothingIsRehearsedBesideAStandbyThatHasStartedSinceThePlan() {
-        assertEquals(List.of(), tryFirst(List.of(), false));
-        assertEquals(List.of(), cluster.sends());
+    void aRefusalSaysNotToEndTheProcessThatAStandbyKeeps() {
+        lastStandbyAnswers(REDIRECT, failed("x509: certificate signed by unknown authority"));
+
+        String text =
+                TrialText.checks(
+                                run(trial(Trial.Copy.NONE, plan.nodes().subList(1, 3), false)),
+                                plan)
+                        .getFirst()
+                        .text();
+
+        assertTrue(text.contains("Don’t end it") && text.contains("restart that standby"), text);
+        assertTrue(text.contains("a reload may take"), text);
+        assertFalse(text.contains("idle"), text);
+    }
+
+    @Test
+    void theOnlyNodeStartsACopyWithoutATypeAndGetsNoMount() {
+        cluster.programs((_, _) ->
+                Example.known(Example.program("docs", List.of("-x"), Plans.NEW.sha256())));
+
+        List<Check> checks = checks(Trial.Copy.STARTS, false);
+
+        assertEquals(
+                List.of(
+                        "POST /v1/sys/plugins/catalog/x",
+                        "DELETE /v1/sys/plugins/catalog/secret/x?version=" + Plans.NEW.version()),
+                lines());
+        String body = cluster.sends().getFirst().body();
+        assertTrue(body.contains("[\"-x\"]") && !body.contains("env"), body);
+        assertEquals(
+                List.of(
+                        Check.Code.TRIAL_RESULT,
+                        Check.Code.TRIAL_REQUEST,
+                        Check.Code.TRIAL_REQUEST),
+                checks.stream().map(Check::code).toList());
+        assertEquals(
+                Verdict.Word.VERIFIED,
+                journal.events(ReloadEvent.Closed.class).getFirst().verdict().word());
+        assertEquals(List.of(), kept.all());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "fork/exec /plugins/docs: permission denied, true, FAILS_ON_NODE",
+        "fork/exec /plugins/docs: exec format error, false, FAILS_ON_NODE",
+        "checksums did not match, true, FAILS_ON_NODE",
+        "Unrecognized remote plugin message, false, REHEARSAL_UNCLEAR",
+        "Unrecognized remote plugin message, true, REHEARSAL_UNCLEAR",
+        "open /etc/docs/.conf: no such file or directory, false, REHEARSAL_UNCLEAR",
+        "open /etc/docs/.conf: no such file or directory, true, TRIAL_OPEN",
+        "this method should not be called during plugin Setup, false, TRIAL_OPEN"
+    })
+    void aFailedStartOfTheCopyStopsThePlanUnlessItOnlyLacksAMountOrOptions(
+            String words, boolean hasOptions, Check.Code code) {
+        copyGets(failedStart(words));
+
+        Check check = checks(Trial.Copy.STARTS, hasOptions).getFirst();
+
+        assertEquals(code, check.code());
+        assertEquals(code != Check.Code.TRIAL_OPEN, check.fails());
+        assertEquals(
+                code == Check.Code.FAILS_ON_NODE,
+                check.text().contains("would take"),
+                check.text());
+        assertEquals(
+                code == Check.Code.REHEARSAL_UNCLEAR,
+                check.text().contains(words)
+                        && check.text().contains("lacks the plugin’s environment variables"),
+                check.text());
+        assertEquals(List.of("POST /v1/sys/plugins/catalog/x"), lines());
+    }
+
+    @Test
+    void anAnswerThatShowsNoStartIsNoResult() {
+        for (Answer answer :
+                List.of(
+                        failed("unable to determine plugin type"),
+                        new Answer.Refused(404, "unsupported path", "nothing could run"),
+                        new Answer.Refused(
+                                0,
+                                "exec: fork/exec /usr/bin/aws: no such file or directory",
+                                "nothing was sent"),
+                        new Answer.Lost("status 502 came from something other than the server"))) {
+            copyGets(answer);
+
+            assertEquals(
+                    Check.Code.TRIAL_OPEN,
+                    checks(Trial.Copy.STARTS, false).getFirst().code(),
+                    answer::toString);
+            assertEquals(List.of(), kept.all());
+        }
+    }
+
+    @Test
+    void aRightFileCostsOneRequestAndLeavesNoEntryInTheHistory() {
+        copyGets(failedStart(ENDED));
+
+        Check result = checks(Trial.Copy.CHECKS_FILE, false).getFirst();
+
+        assertEquals(Check.Level.PASS, result.level());
+        assertEquals(List.of("reload bao-0", "answered"), cluster.calls());
+        assertTrue(cluster.sends().getFirst().body().contains("\"env\":[\"GOMEMLIMIT=reseat\"]"));
+        assertEquals(List.of(), journal.events(ReloadEvent.Closed.class));
+        assertEquals(List.of(), kept.all());
+    }
+
+    @Test
+    void aWrongSumNamesTheNodeTheFileAndBothCures() {
+        copyGets(failedStart("checksums did not match"));
+
+        Check result = checks(Trial.Copy.CHECKS_FILE, false).getFirst();
+
+        assertEquals(Check.Code.FAILS_ON_NODE, result.code());
+        assertEquals(List.of("bao-0"), result.nodes());
+        assertTrue(
+                result.text().contains("sha256sum of docs")
+                        && result.text().contains("register it"),
+                result.text());
+    }
+
+    @Test
+    void aFileThatTheEntryNoLongerNamesStopsNothing() {
+        cluster.programs((_, _) ->
+                        Example.known(Example.program("renamed", List.of(), Plans.NEW.sha256())))
+                .intercepts((_, request) ->
+                        Optional.of(
+                                failedStart(
+                                        request.body().contains("renamed")
+                                                ? ENDED
+                                                : "checksums did not match")));
+
+        assertEquals(Check.Level.PASS, checks(Trial.Copy.CHECKS_FILE, false).getFirst().level());
+    }
+
+    @Test
+    void aProgramThatStartsAllTheSameIsRemovedUnderTheTypeAndVersionThatItHasReported() {
+        cluster.intercepts((_, request) -> {
+            String name = request.path().substring(request.path().lastIndexOf('/') + 1);
+            cluster.versions(Example.known(catalogWith(name)));
+            return Optional.empty();
+        });
+
+        assertEquals(Check.Level.PASS, checks(Trial.Copy.CHECKS_FILE, false).getFirst().level());
+
+        assertEquals("DELETE /v1/sys/plugins/catalog/auth/x?version=v9.0.0", lines().getLast());
+        assertEquals(List.of(), kept.all());
+    }
+
+    private static Catalog catalogWith(String name) {
+        return new Catalog(
+                List.of(new Plugin(PluginType.AUTH, name, Example.build("v9.0.0"), false, "")),
+                List.of());
+    }
+
+    @Test
+    void aCopyThatMayBeLeftIsNamedAndTheNextConnectionRemovesIt() {
+        copyGets(new Answer.Lost("the connection broke"));
+        cluster.versions(new Part.Unreadable<>(Example.refused()));
+
+        String left = run(trial(Trial.Copy.STARTS, List.of(), false)).left().getFirst();
+        String name = kept.all().getFirst().name();
+        assertTrue(left.contains(name), left);
+
+        cluster.versions(Example.known(catalogWith(name)));
+        leftovers.removeAll();
+        assertEquals("DELETE /v1/sys/plugins/catalog/auth/x?version=v9.0.0", lines().getLast());
+        assertEquals(List.of(), kept.all());
+    }
+
+    @Test
+    void besideStandbysOneRecordHasTheirStartsAndTheActiveNodesFile() {
+        cluster.intercepts((_, request) ->
+                Optional.of(
+                        request.forbidsForwarding()
+                                ? REDIRECT
+                                : failedStart("fork/exec /plugins/docs: permission denied")));
+
+        List<Check> checks =
+                TrialText.checks(
+                        run(trial(Trial.Copy.CHECKS_FILE, plan.nodes().subList(1, 3), false)),
+                        plan);
+
+        assertEquals(List.of("bao-0"), checks.getFirst().nodes());
+        assertTrue(checks.getFirst().fails());
+        assertEquals(
+                Verdict.Word.PARTIAL,
+                journal.events(ReloadEvent.Closed.class).getFirst().verdict().word());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aTemporaryMountThatIsDownIsRemovedOnlyWhereNoStandbyCanCrash(int nodes)
+            throws IOException {
+        TemporaryMount mount =
+                leftovers.named(
+                        TemporaryName.REHEARSAL,
+                        PluginChange.of(plan).getFirst(),
+                        Plans.NEW.version());
+        leftovers.note(mount);
+        cluster.nodes(() -> Example.known(Example.threeNodes().subList(0, nodes)))
+                .reads((_, _, _) ->
+                        new MountReading.Own(Plans.NEW, Plans.NEW.version(), mount.name()))
+                .probes((_, _, _) -> new Probe.Down(500, "plugin is shut down"))
+                .intercepts((_, request) ->
+                        request.path().contains("reload")
+                                ? Optional.of(failed("plugin exited"))
+                                : Optional.empty());
+
+        leftovers.removeAll();
+
+        assertEquals(nodes == 1, lines().contains("DELETE /v1/sys/mounts/x"));
+        assertEquals(nodes == 1, kept.all().isEmpty());
     }
 }

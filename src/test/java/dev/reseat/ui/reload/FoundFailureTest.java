@@ -58,7 +58,7 @@ class FoundFailureTest {
 
     private void rehearse(IntFunction<Outcome> outcomes) {
         desk.runs.rehearsing(Trials.of(desk.planned(), outcomes));
-        desk.model.rehearsal().check(desk.planned());
+        desk.model.rehearsal().rehearse(desk.planned());
         desk.model.rehearsal().confirm("prod-eu");
     }
 
@@ -220,7 +220,7 @@ class FoundFailureTest {
     void onProductionARehearsalWaitsForTheNameAndTheMoveNeedsItNoMore() {
         ReloadPlan plan = plan(Environment.PRODUCTION);
         desk.runs.rehearsing(Trials.of(plan, _ -> new Starts()));
-        desk.model.rehearsal().check(plan);
+        desk.model.rehearsal().rehearse(plan);
         desk.model.rehearsal().confirm("prod");
         assertEquals(Optional.empty(), desk.model.rehearsal().newestProperty().get());
 

@@ -224,7 +224,7 @@ class PlanPanelTest {
             assertTrue(result.getAccessibleText().startsWith("v0.9.2 doesn’t start on bao-0"));
             assertSame(result, scene.getFocusOwner());
             Button again = (Button) scene.lookup("#reload-rehearse");
-            assertEquals("Rehearse again", again.getText());
+            assertEquals("Check again", again.getText());
             ((ReloadPanelView) scene.lookup("#reload-panel")).focusButton();
             assertSame(again, scene.getFocusOwner(), "not the button that reloads anyway");
         });

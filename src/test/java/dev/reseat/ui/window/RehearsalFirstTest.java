@@ -9,8 +9,11 @@ import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.SampleCluster;
 import dev.reseat.fakes.Trials;
 import dev.reseat.reload.Check;
+import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
 import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
 import dev.reseat.reload.rehearsal.RehearsalResult.Cure;
+import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
+import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
 import dev.reseat.ui.window.fixtures.Gallery;
@@ -29,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.Test;
@@ -92,7 +96,7 @@ class RehearsalFirstTest {
             sums(window).setSelected(true);
             window.press("#reload-confirm-send").arrange();
 
-            assertFalse(window.runs.tried().getFirst().rehearses());
+            assertEquals(2, window.runs.tried().getFirst().standbys().size());
             assertEquals(1, window.runs.started().size());
         });
     }
@@ -231,6 +235,84 @@ class RehearsalFirstTest {
         });
     }
 
+    private static ClusterSnapshot single() {
+        return setBack("docs-2")
+                .withRights(Example.known(Trials.all()))
+                .withNodes(Example.known(Example.threeNodes().subList(0, 1)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aMissingFileMakesCheckAgainBlueAndLeavesTheRehearsalToTheUser(boolean standbys) {
+        Toolkit.run(() -> {
+            ClusterSnapshot cluster =
+                    standbys ? setBack("docs-2").withRights(Example.known(Trials.all())) : single();
+            SampleWindow window = plan(cluster);
+            window.runs.having(Trials.of(window.plan(), _ -> new Missing(Trials.MISSING)));
+            window.parts.reload().rehearsal().askAgain(window.plan());
+            window.arrange();
+
+            assertTrue(blue(window, "#reload-rehearse"));
+            assertEquals(
+                    "Check again",
+                    ((Button) window.laidOut().lookup("#reload-rehearse")).getText());
+            assertTrue(window.laidOut().lookup("#reload-rehearse-chosen").isVisible());
+            assertFalse(blue(window, "#reload-rehearse-chosen"));
+
+            window.runs.having(Trials.of(window.plan(), _ -> new Awaited()));
+            window.press("#reload-rehearse").arrange();
+            assertTrue(blue(window, "#reload-review"));
+            assertFalse(blue(window, "#reload-rehearse"));
+            assertEquals(
+                    Optional.empty(), window.parts.reload().rehearsal().newestProperty().get());
+        });
+    }
+
+    @Test
+    void noFailureMakesARehearsalBlueBesideStandbys() {
+        Toolkit.run(() -> {
+            SampleWindow window = plan(setBack("docs-2").withRights(Example.known(Trials.all())));
+            for (Outcome outcome :
+                    List.of(
+                            new CannotTell(
+                                    "it can’t begin",
+                                    false,
+                                    Optional.of(new Cure("Run this.", true))),
+                            new WouldFail("exec format error"))) {
+                window.runs.rehearsing(Trials.of(window.plan(), _ -> outcome));
+                window.press("#reload-rehearse").arrange();
+
+                assertFalse(blue(window, "#reload-rehearse"));
+            }
+        });
+    }
+
+    @Test
+    void aCopyThatFailsIsSentOnlyAfterTheUserHasCalledTheBuildHealthy() {
+        Toolkit.run(() -> {
+            SampleWindow window = plan(single());
+            window.runs.trying(
+                    Trials.of(
+                            window.plan(),
+                            _ -> new WouldFail("Unrecognized remote plugin message")));
+            window.press("#reload-review").arrange();
+            window.press("#reload-confirm-send").arrange();
+            assertTrue(
+                    says(
+                            window,
+                            "#reload-trial-failed",
+                            "lacks the plugin’s environment variables"));
+            assertEquals(List.of(), window.runs.started());
+
+            window.press("#reload-trial-anyway").arrange();
+            assertFalse(blue(window, "#reload-confirm-send"));
+            window.press("#reload-confirm-send").arrange();
+
+            assertTrue(window.runs.tried().getLast().onlyChecksFile());
+            assertEquals(1, window.runs.started().size());
+        });
+    }
+
     private static boolean says(SampleWindow window, String id, String words) {
         return Gallery.visible(window.laidOut().lookup(id))
                 .anyMatch(
@@ -252,7 +334,7 @@ class RehearsalFirstTest {
     @ValueSource(booleans = {true, false})
     void onlyAFileThatNeedsChmodMakesAnotherRehearsalBlue(boolean needsChmod) {
         Toolkit.run(() -> {
-            SampleWindow window = plan(setBack("docs-2").withRights(Example.known(Trials.all())));
+            SampleWindow window = plan(single());
             Optional<Cure> cure = Optional.of(new Cure("Run this.", needsChmod));
             window.runs.rehearsing(
                     Trials.of(window.plan(), _ -> new CannotTell("it can’t begin", false, cure)));

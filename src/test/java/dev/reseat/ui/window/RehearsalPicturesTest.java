@@ -19,6 +19,7 @@ import dev.reseat.ui.window.fixtures.SampleWindow;
 import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.signin.Environment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.traits.ServerTraits;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,9 @@ import org.junit.jupiter.api.TestFactory;
 /// The rehearsal of a plan, from the offer to its results.
 @Tag("pictures")
 class RehearsalPicturesTest {
+    private static final String ENDED =
+            "Unrecognized remote plugin message. Path: /opt/plugins/corp-sso-0.9.2 Mode: -rwxr-xr-x";
+
     @TestFactory
     Stream<DynamicTest> rehearsals() {
         return Stream.of(
@@ -161,6 +165,21 @@ class RehearsalPicturesTest {
                         RehearsalPicturesTest::allowed,
                         w -> fail(w).parts.reload().review(),
                         "Reload anyway"),
+                picture(
+                        "trial-file-replaced",
+                        RehearsalPicturesTest::allowed,
+                        w -> refuse(w, "checksums did not match"),
+                        "The trial failed. Nothing was reloaded."),
+                small(
+                        "trial-unclear",
+                        RehearsalPicturesTest::alone,
+                        w -> refuse(w, ENDED),
+                        "The trial failed. Nothing was reloaded."),
+                picture(
+                        "trial-unclear",
+                        RehearsalPicturesTest::alone,
+                        w -> refuse(w, ENDED),
+                        "The trial failed. Nothing was reloaded."),
                 small(
                         "rehearsal-starts",
                         RehearsalPicturesTest::allowed,
@@ -173,9 +192,21 @@ class RehearsalPicturesTest {
     }
 
     private static SampleWindow exits(SampleWindow window) {
-        String error =
-                "Unrecognized remote plugin message. Path: /opt/plugins/corp-sso-0.9.2 Mode: -rwxr-xr-x";
-        return rehearse(window, n -> n > 2 ? new WouldFail(error) : new Starts());
+        return rehearse(window, n -> n > 2 ? new WouldFail(ENDED) : new Starts());
+    }
+
+    private static void refuse(SampleWindow window, String error) {
+        window.choose(THREE).arrange();
+        window.runs.trying(
+                Trials.of(window.plan(), n -> n == 0 ? new WouldFail(error) : new Starts()));
+        window.press("#reload-review").arrange();
+        window.press("#reload-confirm-send").arrange();
+    }
+
+    private static SampleWindow alone() {
+        ClusterSnapshot all = SampleCluster.full().withRights(Example.known(Trials.all()));
+        return SampleWindow.staging(
+                all.withNodes(Example.known(List.of(all.active().orElseThrow()))));
     }
 
     private static SampleWindow needChmod(SampleWindow window) {

@@ -71,13 +71,12 @@ public final class RehearsalModel {
         session.get().ifPresent(s -> questions.ask(() -> s.askNodes(plan, true)));
     }
 
-    /// Rehearses the plan, or only asks its nodes where a rehearsal isn't possible. On production, first asks for the name.
-    public void check(ReloadPlan plan) {
+    /// Rehearses the plan, if that is possible. On production, first asks for the name.
+    public void rehearse(ReloadPlan plan) {
         session.get()
+                .filter(s -> s.mayRehearse(plan))
                 .ifPresent(s -> {
-                    if (!s.mayRehearse(plan)) {
-                        askAgain(plan);
-                    } else if (s.needsNameToRehearse(plan)) {
+                    if (s.needsNameToRehearse(plan)) {
                         unconfirmed.set(Optional.of(plan));
                     } else {
                         start(s, Approval.of(plan));

@@ -179,14 +179,38 @@ public final class PlanCards {
     /// Returns the failures for which a trial has refused a plan, with the button that overrides them.
     ///
     /// @param tried the plan with those failures
-    static Card failedTrial(ReloadPlan tried, Runnable anyway) {
+    /// @param alarming true if the plan's own button, which repeats the trial, reads *Reload anyway* already
+    static Card failedTrial(ReloadPlan tried, boolean alarming, Runnable anyway) {
         List<Check> failures =
-                tried.checks().stream().filter(c -> c.code() == Check.Code.FAILS_ON_NODE).toList();
-        String label = Messages.text("reload.review", Messages.text("reload.action.anyway"));
+                tried.checks().stream()
+                        .filter(c ->
+                                c.fails()
+                                        && (c.code() == Check.Code.FAILS_ON_NODE
+                                                || c.code() == Check.Code.REHEARSAL_UNCLEAR))
+                        .toList();
+        List<Check> open =
+                tried.checks().stream().filter(c -> c.code() == Check.Code.TRIAL_OPEN).toList();
+        boolean unclear = !tried.says(Check.Code.FAILS_ON_NODE);
+        String label =
+                alarming
+                        ? Messages.text("reload.trial.skip")
+                        : Messages.text("reload.action.anyway");
+        if (unclear) {
+            label = Messages.text("reload.trial.healthy");
+        }
         return Card.framed("reload-trial-failed", Tone.DANGER, Messages.text("reload.trial.failed"))
                 .with(lines(failures, c -> TextLine.plain(c.text())))
-                .with(TextLine.plain(Messages.text("reload.trial.again")))
-                .with(Action.plain("reload-trial-anyway", label, anyway));
+                .with(lines(open, c -> TextLine.muted(c.text())))
+                .with(
+                        TextLine.plain(
+                                unclear
+                                        ? Messages.text("reload.trial.question")
+                                        : Messages.text("reload.trial.again")))
+                .with(
+                        Action.plain(
+                                "reload-trial-anyway",
+                                Messages.text("reload.review", label),
+                                anyway));
     }
 
     /// @param trouble why the run couldn't start

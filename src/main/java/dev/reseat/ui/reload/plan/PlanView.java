@@ -30,6 +30,7 @@ import javafx.geometry.Bounds;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
@@ -68,6 +69,9 @@ public final class PlanView extends VBox {
 
     /// True once the user has pressed the button that rehearses these mounts.
     private boolean rehearsed;
+
+    /// True while that button only asks the nodes again.
+    private boolean asksNodes;
 
     private Runnable onRehearsal = () -> {};
 
@@ -118,6 +122,14 @@ public final class PlanView extends VBox {
         scroll.setPrefHeight(0);
         send.setMaxWidth(Double.MAX_VALUE);
         rehearse.setMaxWidth(Double.MAX_VALUE);
+        // Check again can turn into Rehearse between the two clicks of a double click.
+        rehearse.addEventFilter(
+                MouseEvent.MOUSE_PRESSED,
+                press -> {
+                    if (press.getClickCount() > 1) {
+                        press.consume();
+                    }
+                });
         VBox.setVgrow(scroll, Priority.ALWAYS);
         VBox.setVgrow(this, Priority.ALWAYS);
         getChildren().setAll(scroll, footer);
@@ -171,7 +183,12 @@ public final class PlanView extends VBox {
     private void judge(ReloadPlan plan, String trouble, boolean busy) {
         RehearsalModel.Known known = model.rehearsal().known(plan);
         RehearsalCards rehearsal =
-                new RehearsalCards(plan, known, () -> check(plan), host::copying);
+                new RehearsalCards(
+                        plan,
+                        known,
+                        () -> model.rehearsal().rehearse(plan),
+                        () -> askAgain(plan),
+                        host::copying);
         List<Check> denied =
                 plan.checks().stream().filter(c -> plan.sendable() && c.denied()).toList();
         List<Check> unbegun =
@@ -193,8 +210,8 @@ public final class PlanView extends VBox {
             cards.add(PlanCards.notStarted(trouble));
         }
         Optional<ReloadPlan> failedTrial = busy ? Optional.empty() : model.despiteTrial(plan);
-        failedTrial.ifPresent(
-                tried -> cards.add(PlanCards.failedTrial(tried, model::reviewDespiteTrial)));
+        failedTrial.ifPresent(tried ->
+                cards.add(PlanCards.failedTrial(tried, alarming, model::reviewDespiteTrial)));
         PlanCards.failedBefore(plan, alarming, model.failures()).ifPresent(cards::add);
         PlanCards.stops(plan).ifPresent(cards::add);
         PlanCards.removal("reload-removal", plan).ifPresent(cards::add);
@@ -241,6 +258,14 @@ public final class PlanView extends VBox {
             notices.getChildren().getFirst().requestFocus();
         }
 
+        if (asksNodes
+                && !rehearsal.asks()
+                && getScene() != null
+                && rehearse.equals(getScene().getFocusOwner())) {
+            // a second Enter must not rehearse
+            requestFocus();
+        }
+        asksNodes = rehearsal.asks();
         boolean answering =
                 getScene() != null && TabStops.holds(question, getScene().getFocusOwner());
         boolean wasAsking = asking;
@@ -263,11 +288,11 @@ public final class PlanView extends VBox {
     }
 
     /// Only a new reading shows that a database connection opens again.
-    private void check(ReloadPlan plan) {
+    private void askAgain(ReloadPlan plan) {
         if (!plan.connections().isEmpty() && plan.says(Check.Code.FAILS_ON_NODE)) {
             host.refresh();
         }
-        model.rehearsal().check(plan);
+        model.rehearsal().askAgain(plan);
     }
 
     private static String starting(ReloadPlan plan) {

@@ -7,6 +7,7 @@ import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
 import dev.reseat.reload.rehearsal.RehearsalResult.Cure;
 import dev.reseat.reload.rehearsal.RehearsalResult.Fails;
 import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
+import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
 import dev.reseat.reload.rehearsal.StartText;
 import dev.reseat.session.RehearsedVersions;
 import dev.reseat.text.Plurals;
@@ -27,41 +28,69 @@ import java.util.function.Function;
 
 /// Tells where a plan's new plugin versions don't start, and the progress and result of a rehearsal. Pure.
 ///
-/// @param check rehearses, or asks the nodes again
+/// @param rehearse begins a rehearsal
+/// @param ask asks the nodes again for their files, which starts nothing
 /// @param copying copies programs to simulated nodes; empty on a real cluster
 record RehearsalCards(
         ReloadPlan plan,
         RehearsalModel.Known known,
-        Runnable check,
+        Runnable rehearse,
+        Runnable ask,
         Function<List<String>, Optional<Action>> copying) {
     /// Limits the failures that are described one by one.
     private static final int MOST = 5;
 
-    /// The button that finds out if the versions start.
+    /// The button that finds out if the versions start. A rehearsal is blue only to repeat one that the user has chosen, and where no
+    /// standby can suffer.
     Optional<Action> button() {
-        if (known.busy() || !(known.offered() || plan.says(Check.Code.FAILS_ON_NODE))) {
+        if (asks()) {
+            String text = Messages.text("reload.checkAgain");
+            return Optional.of(
+                    button(text, !failedNodes().isEmpty(), ask)
+                            .about(
+                                    Messages.text(
+                                            "reload.rehearse.ask",
+                                            versions(PluginChange.startedBy(plan)))));
+        }
+        if (known.busy() || !known.offered()) {
             return Optional.empty();
         }
-        List<PluginChange> changes =
-                known.offered() ? PluginChange.of(plan) : PluginChange.startedBy(plan);
-        String what = versions(changes);
-        String text =
-                !known.offered()
-                        ? Messages.text("reload.checkAgain")
-                        : known.rehearsed().isPresent()
-                                ? Messages.text("reload.rehearse.again")
-                                : plan.traits().othersRunPlugins()
-                                        ? Messages.text("reload.rehearse.start", what)
-                                        : Messages.text("reload.rehearse.start.active", what);
-        Action button =
-                needsChmod() || (plan.says(Check.Code.FAILS_ON_NODE) && !failedNodes().isEmpty())
-                        ? Action.recommended("reload-rehearse", text, check)
-                        : Action.plain("reload-rehearse", text, check);
+        boolean failed =
+                needsChmod() || (plan.says(Check.Code.FAILS_ON_NODE) && !failedNodes().isEmpty());
         return Optional.of(
-                button.about(
-                        known.offered()
-                                ? about(what, known.risk())
-                                : Messages.text("reload.rehearse.ask", what)));
+                button(rehearseText(), failed && known.risk().isEmpty(), rehearse)
+                        .about(aboutRehearsal()));
+    }
+
+    private static Action button(String text, boolean blue, Runnable action) {
+        return blue
+                ? Action.recommended("reload-rehearse", text, action)
+                : Action.plain("reload-rehearse", text, action);
+    }
+
+    /// Returns true if the button only asks the nodes again.
+    boolean asks() {
+        return !known.busy()
+                && plan.says(Check.Code.FAILS_ON_NODE)
+                && (!known.offered() || lacksFile());
+    }
+
+    private String rehearseText() {
+        if (known.rehearsed().isPresent()) {
+            return Messages.text("reload.rehearse.again");
+        }
+        String what = versions(PluginChange.of(plan));
+        return plan.traits().othersRunPlugins()
+                ? Messages.text("reload.rehearse.start", what)
+                : Messages.text("reload.rehearse.start.active", what);
+    }
+
+    private String aboutRehearsal() {
+        return about(versions(PluginChange.of(plan)), known.risk());
+    }
+
+    private boolean lacksFile() {
+        return known.findings().stream().anyMatch(f -> f.outcome() instanceof Missing);
     }
 
     /// Returns true if the next step is to mend a file's permissions, and to rehearse again.
@@ -98,6 +127,12 @@ record RehearsalCards(
         known.rehearsed()
                 .filter(r -> !r.running() && !r.result().left().isEmpty())
                 .ifPresent(r -> cards.add(card(cards, Tone.ATTENTION, r.result().left())));
+        if (asks() && known.offered()) {
+            Action chosen =
+                    Action.plain("reload-rehearse-chosen", rehearseText(), rehearse)
+                            .about(aboutRehearsal());
+            cards.add(Card.section("reload-rehearsal-offer", "").with(chosen));
+        }
         return cards;
     }
 

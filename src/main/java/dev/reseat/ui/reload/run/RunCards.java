@@ -498,7 +498,7 @@ final class RunCards {
     /// Says what the announced trial has left open. The plan couldn't know that yet.
     private Card openTrial() {
         Card card = Card.section("run-trial-open", "");
-        if (!plan.says(Check.Code.TRIED_FIRST)) {
+        if (!plan.announcesTrial()) {
             return card;
         }
         return card.with(

@@ -214,7 +214,8 @@ class PlanCardsTest {
         RehearsalResult result = missingOnBao4();
         ReloadPlan plan = informed(result);
         RehearsalCards rehearsal =
-                new RehearsalCards(plan, known(plan, result), () -> {}, _ -> Optional.empty());
+                new RehearsalCards(
+                        plan, known(plan, result), () -> {}, () -> {}, _ -> Optional.empty());
         List<Card> cards = rehearsal.all();
         Card first = cards.getFirst();
         assertEquals("v0.9.2 doesn’t start on bao-4.", first.title());
@@ -222,10 +223,9 @@ class PlanCardsTest {
                 "/opt/plugins/corp-sso-0.9.2",
                 rehearsal.messages().lines().getFirst().actions().getFirst().about());
         Action again = rehearsal.button().orElseThrow();
-        assertEquals("Rehearse again", again.text());
+        assertEquals("Check again", again.text());
         assertEquals(Action.Kind.RECOMMENDED, again.kind());
-        assertEquals(
-                List.of("v0.9.2 starts on bao-0, bao-1, bao-2, bao-3."), texts(cards.getLast()));
+        assertEquals(List.of("v0.9.2 starts on bao-0, bao-1, bao-2, bao-3."), texts(cards.get(1)));
     }
 
     @Test
@@ -236,7 +236,8 @@ class PlanCardsTest {
                         _ -> new RehearsalResult.WouldFail(PluginErrorGuide.HOLDS_RUNNING_BUILD));
         ReloadPlan plan = informed(result);
         RehearsalCards cards =
-                new RehearsalCards(plan, known(plan, result), () -> {}, _ -> Optional.empty());
+                new RehearsalCards(
+                        plan, known(plan, result), () -> {}, () -> {}, _ -> Optional.empty());
 
         assertTrue(
                 texts(cards.all().getFirst())
@@ -253,6 +254,7 @@ class PlanCardsTest {
                 new RehearsalCards(
                                 plan,
                                 known(plan, result),
+                                () -> {},
                                 () -> {},
                                 nodes ->
                                         Optional.of(Action.plain("", "Copy to " + nodes, () -> {})))
@@ -277,7 +279,8 @@ class PlanCardsTest {
         RehearsalResult result = Trials.of(plan("auth/corp"), _ -> new Starts());
         ReloadPlan plan = informed(result);
         RehearsalCards cards =
-                new RehearsalCards(plan, known(plan, result), () -> {}, _ -> Optional.empty());
+                new RehearsalCards(
+                        plan, known(plan, result), () -> {}, () -> {}, _ -> Optional.empty());
         assertEquals("v0.9.2 starts on all 5 nodes.", cards.all().getFirst().title());
         List<Check> said = cards.results();
         assertEquals(1, said.size());
@@ -332,7 +335,12 @@ class PlanCardsTest {
         ReloadPlan plan = informed(result);
 
         List<String> cures =
-                new RehearsalCards(plan, known(plan, result), () -> {}, _ -> Optional.empty())
+                new RehearsalCards(
+                                plan,
+                                known(plan, result),
+                                () -> {},
+                                () -> {},
+                                _ -> Optional.empty())
                         .all().stream().limit(2).map(card -> texts(card).getFirst()).toList();
 
         assertEquals(

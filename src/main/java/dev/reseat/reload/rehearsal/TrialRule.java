@@ -1,19 +1,20 @@
-package dev.reseat.session;
+package dev.reseat.reload.rehearsal;
 
 import dev.reseat.reload.Check;
+import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.plan.RehearsalLimits;
 import dev.reseat.reload.plan.WayBackChecks;
-import dev.reseat.reload.rehearsal.Trial;
-import dev.reseat.reload.rehearsal.TrialText;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
@@ -25,16 +26,19 @@ import dev.reseat.vault.traits.TraitsTable;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Decides which builds of a plan are tried first: those whose failed start would take down what works. Pure.
-final class TrialRule {
+/// Decides which builds of a plan are tried first: those whose failed start would take down what works. Where no trial starts such a
+/// build on the active node, its file is checked there. Pure.
+public final class TrialRule {
     private final Assessment now;
     private final ClusterSnapshot snapshot;
     private final ReloadPlan plan;
@@ -44,62 +48,58 @@ final class TrialRule {
 
     private record Place(NodeAddress node, MountLocation mount) {}
 
-    TrialRule(Assessment now, ReloadPlan plan) {
+    public TrialRule(Assessment now, ReloadPlan plan) {
         this.now = now;
         this.snapshot = now.snapshot();
         this.plan = plan;
-        // After a known failure, no result could stop the plan. A good rehearsal has shown more
-        // than a trial.
-        if (!plan.sendable() || plan.says(Check.Code.FAILS_ON_NODE) || rehearsed(plan)) {
+        // After a known failure, no result could stop the plan.
+        if (!plan.sendable() || plan.says(Check.Code.FAILS_ON_NODE)) {
             return;
         }
+        List<PluginChange> files = new ArrayList<>(filesAtStake());
+        // Most tokens that only reload may register no copy, so no note tells of a check that isn't
+        // made.
+        files.removeIf(build -> obstacleToCopy(build).isPresent());
         for (Trial trial : wanted()) {
-            Optional<String> obstacle = obstacle(trial);
+            PluginChange build = trial.change();
+            Optional<String> obstacle =
+                    trial.standbys().isEmpty() ? obstacleToCopy(build) : obstacleToQuestion(trial);
             if (obstacle.isPresent()) {
                 notes.add(TrialText.untried(trial, obstacle.get()));
-            } else {
-                trials.add(trial);
-                notes.add(TrialText.planned(trial));
+                continue;
             }
+            boolean checksFile = files.removeIf(build::startsAs) && trial.copy() == Trial.Copy.NONE;
+            trials.add(checksFile ? trial.with(Trial.Copy.CHECKS_FILE) : trial);
+        }
+        files.forEach(build -> trials.add(Trial.ofFile(build, file(build))));
+        if (!trials.isEmpty()) {
+            notes.addAll(TrialText.planned(trials, PlannedNode.activeOf(plan.nodes())));
         }
     }
 
     /// The trials that server and token allow.
-    List<Trial> trials() {
+    public List<Trial> trials() {
         return List.copyOf(trials);
     }
 
     /// Returns the plan with a note about each trial, also about one that can't be made.
-    ReloadPlan noted() {
+    public ReloadPlan noted() {
         return notes.isEmpty() ? plan : adding(plan, notes);
     }
 
-    static ReloadPlan adding(ReloadPlan plan, List<Check> more) {
+    public static ReloadPlan adding(ReloadPlan plan, List<Check> more) {
         return plan.with(
                 plan.origin(), Stream.concat(plan.checks().stream(), more.stream()).toList());
     }
 
-    /// Returns the plan with the results of its trials in place of their announcement, so that they aren't repeated.
-    static ReloadPlan instead(ReloadPlan plan, List<Check> results) {
-        Stream<Check> others =
-                plan.checks().stream().filter(c -> c.code() != Check.Code.TRIED_FIRST);
-        return plan.with(plan.origin(), Stream.concat(results.stream(), others).toList());
-    }
-
-    /// Returns a question if the plan goes back to a shared file beside standbys. No trial shows the active node's file there.
-    static Optional<HistoryCheck> sumsToCompare(Assessment now, ReloadPlan plan) {
-        if (!plan.sendable()
-                || !plan.traits().standbysCanCrash()
-                || !standbysRunPlugins(now.snapshot())
-                || PluginChange.of(plan).isEmpty()
-                || rehearsed(plan)
-                || !WayBackChecks.risksWorkingMount(now, plan)) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                new HistoryCheck(
-                        HistoryCheck.Code.REHEARSAL_UNCLEAR,
-                        "This goes back to a shared file, and no trial shows which build that holds on the active node. Compare its sha256 on each node first."));
+    /// Returns true if the plan goes back to a shared file beside standbys. One that joins a running process reads no file.
+    public static boolean needsComparedSums(Assessment now, ReloadPlan plan) {
+        return plan.sendable()
+                && plan.traits().standbysCanCrash()
+                && standbysRunPlugins(now.snapshot())
+                && !PluginChange.of(plan).isEmpty()
+                && !rehearsed(plan)
+                && WayBackChecks.risksWorkingMount(now, plan);
     }
 
     private static boolean rehearsed(ReloadPlan plan) {
@@ -117,7 +117,44 @@ final class TrialRule {
                         .anyMatch(node -> !node.active() && !node.absent());
     }
 
-    /// Lists each build once.
+    /// Lists the builds that the active node starts for something that works, and that has nothing to fall back on. Beside standbys,
+    /// that holds for every build.
+    private Set<PluginChange> filesAtStake() {
+        Set<PluginChange> builds = new LinkedHashSet<>();
+        // A right file is answered with an error, which an agent would repeat for a long time.
+        if (plan.nodes().stream().noneMatch(node -> node.role() == NodeRole.ACTIVE)
+                || plan.says(Check.Code.AGENT_MAY_REPEAT)) {
+            return builds;
+        }
+        boolean besideStandbys = standbysRunPlugins(snapshot);
+        for (PlannedMount mount : plan.mounts()) {
+            PluginBuild to = mount.expected().filter(build -> !build.builtin()).orElse(null);
+            if (to != null && works(mount.path()) && (besideStandbys || !mount.changes())) {
+                builds.add(new PluginChange(mount.path().type(), mount.plugin(), to, to));
+            }
+        }
+        for (PlannedConnection c : plan.connections()) {
+            PluginBuild to = c.starts();
+            // Any other move of a connection is refused if its plugin doesn't start, and leaves it
+            // open.
+            boolean closesFirst = !plan.mounts().isEmpty() || !c.pinned().isEmpty();
+            if (to != null
+                    && !to.builtin()
+                    && c.read()
+                    && closesFirst
+                    && !c.failed()
+                    && works(c.config().engine())) {
+                builds.add(new PluginChange(PluginType.DATABASE, c.plugin(), to, to));
+            }
+        }
+        return builds;
+    }
+
+    private boolean works(MountPath mount) {
+        return now.mount(mount).filter(seen -> !isOut(seen)).isPresent();
+    }
+
+    /// Lists each build that a node has to start, once.
     private List<Trial> wanted() {
         boolean asks = standbysRunPlugins(snapshot);
         if (asks && !plan.traits().standbysCanCrash()) {
@@ -142,10 +179,14 @@ final class TrialRule {
             List<PlannedNode> standbys = asks ? changing(mount, to) : List.of();
             if (asks ? !standbys.isEmpty() : lacksFallback(mount, to)) {
                 PluginBuild from = Objects.requireNonNullElse(mount.before(), to);
+                PluginChange change =
+                        new PluginChange(mount.path().type(), mount.plugin(), from, to);
                 byBuild.merge(
                         new PluginChange(mount.path().type(), mount.plugin(), to, to),
                         new Trial(
-                                new PluginChange(mount.path().type(), mount.plugin(), from, to),
+                                change,
+                                asks ? Trial.Copy.NONE : Trial.Copy.STARTS,
+                                file(change),
                                 standbys,
                                 withOwnAnswer,
                                 !seen.mount().options().isEmpty()),
@@ -164,6 +205,8 @@ final class TrialRule {
     private static Trial joined(Trial first, Trial next) {
         return new Trial(
                 first.change(),
+                first.copy(),
+                first.file(),
                 Stream.concat(first.standbys().stream(), next.standbys().stream())
                         .distinct()
                         .toList(),
@@ -222,8 +265,41 @@ final class TrialRule {
                 .flatMap(c -> c.row(mount.path().type(), mount.plugin(), build.version()));
     }
 
-    /// Returns why a trial can't be made, as a clause.
-    private Optional<String> obstacle(Trial trial) {
+    private Optional<String> file(PluginChange build) {
+        return snapshot.catalog()
+                .known()
+                .flatMap(c ->
+                        c.row(build.type(), build.plugin(), build.to().version()).flatMap(c::file));
+    }
+
+    /// Returns why the standbys can't be asked, as a clause.
+    private Optional<String> obstacleToQuestion(Trial trial) {
+        Optional<String> ofToken =
+                obstacleOfToken(rights -> rights.lackingToAsk(trial.change().type()));
+        if (ofToken.isEmpty()
+                && trial.standbys().stream().allMatch(node -> node.unseen() != null)) {
+            return Optional.of("Reseat can’t ask the standbys from here");
+        }
+        return ofToken;
+    }
+
+    /// Returns why the active node can get no copy of a build's entry, as a clause.
+    private Optional<String> obstacleToCopy(PluginChange build) {
+        if (plan.traits().standbys() == ServerTraits.Standbys.SHOW_REPLICATED_STATE) {
+            return Optional.of("a copy of its entry could reach other clusters");
+        }
+        PlannedNode active = PlannedNode.activeOf(plan.nodes());
+        if (standbysRunPlugins(snapshot) && active.unseen() != null && !active.balanced()) {
+            return Optional.of("a standby could answer for the active node");
+        }
+        Catalog catalog = snapshot.catalog().known().orElse(new Catalog(List.of(), List.of()));
+        String entry = Capabilities.entry(build.type(), build.plugin());
+        return RehearsalLimits.uncopied(build, build.to(), catalog)
+                .or(() -> obstacleOfToken(rights -> rights.lackingToCopy(build.type())))
+                .or(() -> obstacleOfToken(rights -> rights.lackingWithSudo("read", entry)));
+    }
+
+    private Optional<String> obstacleOfToken(Function<Capabilities, Optional<String>> lacking) {
         if (plan.says(Check.Code.TOKEN_USES_LIMITED)) {
             return Optional.of("that would take your token’s uses");
         }
@@ -231,27 +307,6 @@ final class TrialRule {
         if (rights == null) {
             return Optional.of("your token’s rights can’t be read");
         }
-        PluginChange change = trial.change();
-        if (!trial.rehearses()) {
-            if (!rights.mayAskStandby(change.type())) {
-                return Optional.of(
-                        "your token may not create and remove " + TrialText.mountPath(trial));
-            }
-            return trial.standbys().stream().allMatch(node -> node.unseen() != null)
-                    ? Optional.of("Reseat can’t ask the standbys from here")
-                    : Optional.empty();
-        }
-        if (plan.traits().standbys() == ServerTraits.Standbys.SHOW_REPLICATED_STATE) {
-            return Optional.of("a temporary mount could reach other clusters");
-        }
-        if (!rights.mayRehearse(change.type())) {
-            return Optional.of("your token may not register and mount a plugin for a rehearsal");
-        }
-        Catalog catalog = snapshot.catalog().known().orElse(new Catalog(List.of(), List.of()));
-        return RehearsalLimits.unlistedNodes(snapshot.nodes())
-                .or(() ->
-                        RehearsalLimits.unreadableNodes(
-                                plan.traits(), snapshot.nodes().known().orElse(List.of())))
-                .or(() -> RehearsalLimits.uncopied(change, change.to(), catalog));
+        return lacking.apply(rights).map("your token lacks "::concat);
     }
 }

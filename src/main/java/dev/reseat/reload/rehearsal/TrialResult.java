@@ -1,0 +1,33 @@
+package dev.reseat.reload.rehearsal;
+
+import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.PlannedRequest;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The result of one [Trial].
+///
+/// @param findings [RehearsalResult.Awaited] at the active node means that its file is right
+/// @param left a sentence for each thing that may still be on the server
+public record TrialResult(
+        Trial trial, List<Finding> findings, List<Request> requests, List<String> left) {
+    /// A request that was sent, with its answer.
+    public record Request(NodeAddress node, PlannedRequest wire, Answer answer) {}
+
+    public TrialResult {
+        findings = List.copyOf(findings);
+        requests = List.copyOf(requests);
+        left = List.copyOf(left);
+    }
+
+    /// Adds what other nodes have shown.
+    TrialResult and(TrialResult other) {
+        return new TrialResult(
+                trial,
+                Stream.concat(findings.stream(), other.findings.stream()).toList(),
+                Stream.concat(requests.stream(), other.requests.stream()).toList(),
+                Stream.concat(left.stream(), other.left.stream()).toList());
+    }
+}

@@ -1,0 +1,144 @@
+package dev.reseat.reload.rehearsal;
+
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.execute.PacedClock;
+import dev.reseat.reload.execute.RunClock;
+import dev.reseat.reload.journal.JournalException;
+import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
+import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
+import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
+import dev.reseat.vault.Cluster;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.plugins.TemporaryName;
+import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.wave.Lanes;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Makes the trials before a plan, and records those that start a plugin. Asks no node for a mount that it could save. Blocks.
+public final class TrialRunner {
+    private static final System.Logger LOG = System.getLogger(TrialRunner.class.getName());
+    private static final Outcome UNRECORDED =
+            new CannotTell("Reseat can’t record what it would ask");
+
+    private final Cluster cluster;
+    private final RunClock clock;
+    private final Leftovers leftovers;
+    private final Rehearsal.Records records;
+
+    public TrialRunner(
+            Cluster cluster,
+            NodeAddress address,
+            RunClock clock,
+            TemporaryMounts mounts,
+            Rehearsal.Records records) {
+        this.cluster = cluster;
+        this.clock = new PacedClock(clock, cluster.pacing());
+        this.leftovers = new Leftovers(cluster, address, clock, mounts);
+        this.records = records;
+    }
+
+    /// Makes all trials at once, and returns their results in order.
+    public List<TrialResult> run(ReloadPlan plan, List<Trial> trials) {
+        return atOnce(cluster, trials, trial -> run(plan, trial));
+    }
+
+    /// Through a tunnel, each change logs in again, and two logins at once would both ask the user.
+    static <S, T> List<T> atOnce(Cluster cluster, List<S> items, Function<S, T> change) {
+        return cluster.tunnel().isPresent()
+                ? items.stream().map(change).toList()
+                : new Lanes().map(items, change);
+    }
+
+    private TrialResult run(ReloadPlan plan, Trial trial) {
+        TemporaryMount copy = named(TemporaryName.COPY, trial);
+        Supplier<TrialResult> atActive = () -> register(plan, trial, copy);
+        if (trial.onlyChecksFile()) {
+            return atActive.get();
+        }
+        if (trial.standbys().isEmpty()) {
+            return recorded(plan, trial, copy, atActive).orElseGet(() -> unrecorded(plan, trial));
+        }
+        TemporaryMount mount = named(TemporaryName.QUESTION, trial);
+        StandbyQuestion question = new StandbyQuestion(cluster, leftovers, trial, mount);
+        List<Supplier<TrialResult>> parts = new ArrayList<>();
+        if (trial.copy() != Trial.Copy.NONE) {
+            parts.add(atActive);
+        }
+        if (question.findRedirecting()) {
+            List<Supplier<TrialResult>> asking = new ArrayList<>(parts);
+            asking.add(question::ask);
+            Optional<TrialResult> asked = recorded(plan, trial, mount, () -> joined(asking));
+            if (asked.isPresent()) {
+                return asked.get();
+            }
+        }
+        parts.add(() -> question.unasked(UNRECORDED));
+        return joined(parts);
+    }
+
+    private TrialResult joined(List<Supplier<TrialResult>> parts) {
+        return atOnce(cluster, parts, Supplier::get).stream()
+                .reduce(TrialResult::and)
+                .orElseThrow();
+    }
+
+    private TemporaryMount named(TemporaryName kind, Trial trial) {
+        return leftovers.named(kind, trial.change(), trial.change().to().version());
+    }
+
+    private TrialResult register(ReloadPlan plan, Trial trial, TemporaryMount copy) {
+        try {
+            leftovers.note(copy);
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.WARNING, "no note of a catalog entry’s copy", e);
+            return unrecorded(plan, trial);
+        }
+        PlannedNode active = PlannedNode.activeOf(plan.nodes());
+        TrialResult result = new CatalogCopy(cluster, copy, active.asked()).run(trial, active);
+        leftovers.afterRemoval(copy, result.left().stream().findFirst());
+        return result;
+    }
+
+    private static TrialResult unrecorded(ReloadPlan plan, Trial trial) {
+        Finding finding =
+                new Finding(trial.change(), PlannedNode.activeOf(plan.nodes()), UNRECORDED);
+        return new TrialResult(trial, List.of(finding), List.of(), List.of());
+    }
+
+    /// Gives a trial its entry in the history. Returns empty if that can't be written, so that nothing was sent.
+    private Optional<TrialResult> recorded(
+            ReloadPlan plan, Trial trial, TemporaryMount mount, Supplier<TrialResult> work) {
+        List<PlannedNode> nodes = withActive(plan.nodes());
+        try (RehearsalLog log =
+                new RehearsalLog(records, clock, plan, trial.change(), mount, nodes)) {
+            TrialResult result = work.get();
+            result.requests().forEach(r -> log.requested(r.node(), r.wire(), r.answer()));
+            result.findings().forEach(f -> log.tried(f.node(), f.outcome()));
+            log.end(TrialText.verdict(result, cluster.traits()));
+            return Optional.of(result);
+        } catch (JournalException e) {
+            LOG.log(System.Logger.Level.WARNING, "a trial could not be recorded", e);
+            return Optional.empty();
+        }
+    }
+
+    /// A record needs the active node, which a plan for some standbys lacks.
+    private List<PlannedNode> withActive(List<PlannedNode> planned) {
+        if (planned.stream().anyMatch(node -> node.role() == NodeRole.ACTIVE)) {
+            return planned;
+        }
+        Stream<PlannedNode> active =
+                Leftovers.whole(cluster.readNodes()).stream()
+                        .filter(Node::active)
+                        .map(PlannedNode::of);
+        return Stream.concat(active, planned.stream()).toList();
+    }
+}

@@ -1,0 +1,115 @@
+package dev.reseat.session;
+
+import dev.reseat.reload.Check;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.rehearsal.Trial;
+import dev.reseat.reload.rehearsal.TrialResult;
+import dev.reseat.reload.rehearsal.TrialRule;
+import dev.reseat.reload.rehearsal.TrialText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Makes the trials of approved plans, and remembers the newest that has failed. Thread-safe.
+final class PlanTrials {
+    private static final Refusal WAITING =
+            new Refusal(
+                    Refusal.Code.REHEARSAL_RUNS,
+                    "Nothing was sent, because an earlier trial or rehearsal still waits for this cluster. Its build may hang as it starts. Try again in two minutes.");
+
+    private final Connection connection;
+    private final Runs runs;
+
+    private volatile Optional<Failed> failed = Optional.empty();
+
+    /// The results for which the newest plan was refused. They change no later plan, so that the same one works after the cure.
+    private record Failed(RehearsedVersions.Subject subject, List<Check> checks) {}
+
+    sealed interface Result {}
+
+    /// @param plan with the results of its trials
+    record Passed(ReloadPlan plan) implements Result {}
+
+    record Refused(Refusal refusal) implements Result {}
+
+    PlanTrials(Connection connection, Runs runs) {
+        this.connection = connection;
+        this.runs = runs;
+    }
+
+    /// Blocks.
+    ///
+    /// @param wanted as [TrialRule] names them
+    /// @param mayTry asked before each group of trials
+    Result make(Approval approval, List<Trial> wanted, BooleanSupplier mayTry) {
+        ReloadPlan plan = approval.plan();
+        List<Check> found = new ArrayList<>();
+        List<Trial> trials = new ArrayList<>();
+        for (Trial trial : wanted) {
+            if (approval.accepted().contains(Check.Code.FAILS_ON_NODE)) {
+                if (plan.announcesTrial()) {
+                    found.add(TrialText.untried(trial, "you have accepted a failure"));
+                }
+            } else if (trial.copy() == Trial.Copy.STARTS
+                    && approval.accepted().contains(Check.Code.REHEARSAL_UNCLEAR)) {
+                // Only a fault of the file could stop the plan, and a start may hang without its
+                // variables.
+                found.add(TrialText.onlyFile(trial));
+                trials.add(trial.with(Trial.Copy.CHECKS_FILE));
+            } else {
+                trials.add(trial);
+            }
+        }
+        for (List<Trial> group : groups(trials)) {
+            if (!mayTry.getAsBoolean()) {
+                return new Refused(Refusal.WITHDRAWN);
+            }
+            List<TrialResult> results =
+                    runs.tryFirst(connection, plan.noted(approval.ticket()), group).orElse(null);
+            if (results == null) {
+                return new Refused(WAITING);
+            }
+            results.forEach(result -> found.addAll(TrialText.checks(result, plan)));
+        }
+        if (found.stream().noneMatch(Check::fails)) {
+            forget();
+            return new Passed(TrialRule.adding(plan, found));
+        }
+        failed = Optional.of(new Failed(RehearsedVersions.Subject.of(plan), found));
+        String why =
+                found.stream()
+                        .filter(check -> check.fails() || check.code() == Check.Code.TRIAL_OPEN)
+                        .map(Check::text)
+                        .collect(Collectors.joining(" "));
+        return new Refused(new Refusal(Refusal.Code.RISK_NOT_ACCEPTED, why));
+    }
+
+    /// The checks of files share a round trip. A start goes alone, so that the user can cancel before the next.
+    private static List<List<Trial>> groups(List<Trial> trials) {
+        List<Trial> files = trials.stream().filter(Trial::onlyChecksFile).toList();
+        return Stream.concat(
+                        Stream.of(files).filter(group -> !group.isEmpty()),
+                        trials.stream().filter(trial -> !trial.onlyChecksFile()).map(List::of))
+                .toList();
+    }
+
+    /// Returns a plan with the results of its failed trial in place of the announcement. Empty if no trial has refused it.
+    Optional<ReloadPlan> despite(ReloadPlan plan) {
+        Failed last = failed.orElse(null);
+        if (last == null
+                || !plan.announcesTrial()
+                || !last.subject().equals(RehearsedVersions.Subject.of(plan))) {
+            return Optional.empty();
+        }
+        Stream<Check> others = plan.checks().stream().filter(check -> !check.announcesTrial());
+        return Optional.of(
+                plan.with(plan.origin(), Stream.concat(last.checks().stream(), others).toList()));
+    }
+
+    void forget() {
+        failed = Optional.empty();
+    }
+}

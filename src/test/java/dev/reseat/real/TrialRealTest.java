@@ -1,0 +1,6 @@
+package dev.reseat.real;
+
+import dev.reseat.servers.SharedCluster;
+
+@SharedCluster
+class TrialRealTest extends TrialCases {}

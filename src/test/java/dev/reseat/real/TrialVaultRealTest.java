@@ -1,0 +1,6 @@
+package dev.reseat.real;
+
+import dev.reseat.servers.SharedVault;
+
+@SharedVault
+class TrialVaultRealTest extends TrialCases {}
