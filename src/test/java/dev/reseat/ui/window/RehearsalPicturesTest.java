@@ -200,6 +200,7 @@ class RehearsalPicturesTest {
         window.runs.trying(
                 Trials.of(window.plan(), n -> n == 0 ? new WouldFail(error) : new Starts()));
         window.press("#reload-review").arrange();
+        window.parts.reload().unseenAcceptedProperty().set(true);
         window.press("#reload-confirm-send").arrange();
     }
 
