@@ -153,23 +153,25 @@ public final class TrialText {
 
     private static String cause(
             Trial trial, Finding failed, String words, List<String> nodes, ServerTraits traits) {
-        Optional<String> advice =
+        Optional<PluginErrorGuide.Advice> advice =
                 PluginErrorGuide.explain(
-                                words,
-                                traits.product(),
-                                nodes,
-                                failed.node().asked(),
-                                trial.file(),
-                                PluginErrorGuide.Request.TRIAL)
-                        .map(PluginErrorGuide.Advice::sentences);
+                        words,
+                        traits.product(),
+                        nodes,
+                        failed.node().asked(),
+                        trial.file(),
+                        PluginErrorGuide.Request.TRIAL);
         if (unclear(trial, words)) {
             // The rest of go-plugin's report is the same for every cause.
             String firstLines = words.replaceFirst("(?s)\\s*This usually means.*", "");
-            return StartText.quoted(firstLines) + advice.map(" "::concat).orElse("") + UNCLEAR;
+            return StartText.quoted(firstLines)
+                    + UNCLEAR
+                    + advice.map(a -> " " + a.cure()).orElse("");
         }
         boolean leavesProcess =
                 trial.standbys().contains(failed.node()) && StartText.mayLeaveProcess(words);
-        return advice.orElseGet(() -> OtherNodes.addTo(StartText.quoted(words)))
+        return advice.map(PluginErrorGuide.Advice::sentences)
+                        .orElseGet(() -> OtherNodes.addTo(StartText.quoted(words)))
                 + (leavesProcess ? PROCESS_LEFT : "");
     }
 
