@@ -122,6 +122,7 @@ public final class LivingCluster extends PartialCluster {
     private final Set<String> uninitialized = new HashSet<>();
     private final List<String> crashedByMigration = new ArrayList<>();
     private final Set<String> failing = new HashSet<>();
+    private final List<ExternalMounts.Row> childRows = new ArrayList<>();
     private final List<String> exposed = new ArrayList<>();
 
     public LivingCluster(ServerTraits traits, int mounts, FakeClock clock) {
@@ -254,6 +255,12 @@ public final class LivingCluster extends PartialCluster {
     private void closeConnections() {
         closed.addAll(connections.keySet());
         restartProcesses();
+    }
+
+    /// Adds `team/billing/` to what the active node lists. It keeps running that build, and takes no requests.
+    public synchronized void addChildMount(PluginBuild build) {
+        MountLocation mount = new MountLocation(new Namespace("team"), new MountPath("billing/"));
+        childRows.add(new ExternalMounts.Row(Example.address(active), mount, "docs", build));
     }
 
     /// Takes the right to list connections from the token.
@@ -668,6 +675,7 @@ public final class LivingCluster extends PartialCluster {
                 }
             }
         }
+        childRows.forEach(row -> rows.add(row.at(Example.address(active))));
         return new ExternalMounts(rows, List.copyOf(gaps));
     }
 

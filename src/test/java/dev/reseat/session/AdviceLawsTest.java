@@ -7,6 +7,7 @@ import dev.reseat.cli.CommandUser;
 import dev.reseat.cli.PrintedSteps;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
+import dev.reseat.fakes.LivingCluster;
 import dev.reseat.fakes.Plans;
 import dev.reseat.fakes.Trials;
 import dev.reseat.reload.Check;
@@ -16,6 +17,7 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.ReloadTarget.Connections;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.reload.Stop;
 import dev.reseat.reload.adviser.ManualStep;
@@ -33,6 +35,7 @@ import dev.reseat.ui.reload.run.PageButtons;
 import dev.reseat.vault.answer.Probe;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
@@ -51,6 +54,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -153,6 +157,44 @@ class AdviceLawsTest {
                     healthy() || EXCUSED.containsKey(day.name),
                     "a dead end: %s down, %s away"
                             .formatted(day.cluster.broken(), day.cluster.away()));
+            checkPlansOfLargerSite();
+        }
+
+        /// Adds what no day's story needs, and plans once more.
+        private void checkPlansOfLargerSite() {
+            if (day.trouble == Trouble.CONNECTIONS) {
+                String[] names =
+                        IntStream.rangeClosed(0, KnownHarm.MOST_SESSIONS)
+                                .mapToObj(n -> "app-" + n)
+                                .toArray(String[]::new);
+                day.cluster.addConnections(names);
+                List<Connections.Config> all =
+                        Stream.of(names)
+                                .map(name -> new Connections.Config(LivingCluster.ENGINE, name))
+                                .toList();
+                checkOwnPlan(new Connections("pg", Plans.NEW.version(), all));
+            } else if (day.trouble == Trouble.USER_STOPS) {
+                day.cluster.addConnection("open", Plans.NEW);
+                day.cluster.with(
+                        LivingCluster.Program.MISSING, SeededDay.NODES.toArray(String[]::new));
+                day.cluster.addConnection("dead", Plans.NEW);
+                Session session = day.session();
+                session.read();
+                checkDefault(session, day.plan(List.of(LivingCluster.ENGINE), null), false);
+            } else if (day.trouble == Trouble.NONE) {
+                PluginBuild unused =
+                        day.cluster.versions().contains(Plans.NEW.version())
+                                ? Plans.OLD
+                                : Plans.NEW;
+                day.cluster.addChildMount(unused);
+                day.cluster.unregister(unused);
+                checkOwnPlan(new ReloadTarget.ActiveNode());
+            }
+        }
+
+        private void checkOwnPlan(ReloadTarget target) {
+            Session session = day.session();
+            checkDefault(session, session.plan(ChoiceBuilder.of(target)), false);
         }
 
         /// Plans what an administrator may try without any advice, and sends nothing.
@@ -164,8 +206,7 @@ class AdviceLawsTest {
                             .map(Mount::path)
                             .toList();
             session.read();
-            checkDefault(
-                    session, session.plan(ChoiceBuilder.of(new ReloadTarget.ActiveNode())), false);
+            checkOwnPlan(new ReloadTarget.ActiveNode());
             checkDefault(session, day.plan(mounts, null), false);
             ReloadPlan move = day.plan(mounts, Plans.NEW.version());
             checkDefault(session, move, false);

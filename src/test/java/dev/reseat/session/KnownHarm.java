@@ -4,6 +4,7 @@ import dev.reseat.fakes.LivingCluster;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadTarget.Connections;
 import dev.reseat.reload.Step;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Part;
@@ -14,10 +15,13 @@ import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.ExternalMounts.Row;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.traits.ServerTraits.Standbys;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,12 +29,14 @@ import java.util.stream.Stream;
 
 /// Finds how a plan would take down what works, by what the fake cluster tells anybody who asks. It reads no check of the plan.
 final class KnownHarm {
+    static final int MOST_SESSIONS = 32;
 
     private KnownHarm() {}
 
     static Optional<String> of(ReloadPlan plan, LivingCluster cluster) {
         return ofStepDown(plan, cluster)
                 .or(() -> ofWrites(plan, cluster))
+                .or(() -> ofConnections(plan, cluster))
                 .or(() -> ofStarts(plan, cluster));
     }
 
@@ -40,6 +46,11 @@ final class KnownHarm {
             return Optional.empty();
         }
         ClusterSnapshot now = cluster.snapshot();
+        for (Row row : now.external().rows()) {
+            if (!row.mount().namespace().root() && !isRegistered(now, row.setTo())) {
+                return Optional.of("no successor can start " + row.mount().fullPath());
+            }
+        }
         Set<String> working = cluster.working();
         for (Mount mount : now.mounts()) {
             boolean works = working.stream().anyMatch(place -> place.endsWith(" " + mount.path()));
@@ -101,6 +112,34 @@ final class KnownHarm {
             }
         }
         return Optional.empty();
+    }
+
+    /// Each connection that moves keeps a session. A reload of their engine starts all connections anew.
+    private static Optional<String> ofConnections(ReloadPlan plan, LivingCluster cluster) {
+        if (plan.choice().target() instanceof Connections move) {
+            return move.connections().size() > MOST_SESSIONS && !move.back()
+                    ? Optional.of("its sessions can fill a database")
+                    : Optional.empty();
+        }
+        // Only a server with pins tells that a connection can't start, and only if that has a
+        // version of its own.
+        if (!plan.traits().pins()
+                || plan.mounts().stream().noneMatch(m -> m.path().equals(LivingCluster.ENGINE))) {
+            return Optional.empty();
+        }
+        ClusterSnapshot now = cluster.snapshot();
+        List<String> closed = cluster.broken();
+        Set<String> failing = new HashSet<>();
+        Set<String> needed = new HashSet<>();
+        for (DatabaseConnection c : now.databases().known().orElse(Databases.NONE).connections()) {
+            if (!c.version().isEmpty()) {
+                (closed.contains(c.label()) ? failing : needed).add(c.version());
+            }
+        }
+        return needed.stream()
+                .filter(failing::contains)
+                .findFirst()
+                .map(v -> "a connection can't start " + v);
     }
 
     private static Optional<String> ofStarts(ReloadPlan plan, LivingCluster cluster) {
