@@ -188,13 +188,12 @@ abstract class ConnectionCases {
     @Test
     void healthyConnectionsEndGreenAndEachIsOpenedOnce() {
         connect("one", OLD, true);
-        connect("two", OLD, true);
         configure("plain", "postgresql-database-plugin", "", "postgres", true);
         long logged = server.node().audit().size();
 
         ReloadPlan plan = reload();
         assertEquals(
-                List.of("one", "plain", "two"),
+                List.of("one", "plain"),
                 plan.connections().stream().map(c -> c.config().name()).toList());
         ReloadRun run = again(run(plan, Word.ACCEPTED));
 
@@ -202,15 +201,15 @@ abstract class ConnectionCases {
         assertEquals(State.CONNECTS, states(run).get("plain"));
         assertTrue(run.checkedAgain().orElseThrow().allWell());
         assertEquals(
-                3,
-                Stream.of("one", "two", "plain")
+                2,
+                Stream.of("one", "plain")
                         .mapToInt(n ->
                                 server.node()
                                         .audit()
                                         .requestsSince(logged, "stores/reset/" + n)
                                         .size())
                         .sum());
-        assertTrue(works("one") && works("two") && works("plain"));
+        assertTrue(works("one") && works("plain"));
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.reseat.servers.RealServer;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.DatabaseConnection;
+import dev.reseat.vault.snapshot.DatabaseLogin;
 import dev.reseat.vault.snapshot.Databases;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +64,7 @@ class DatabasesRealTest {
             ClusterSnapshot snapshot = operator.read();
 
             assertEquals(
-                    List.of(connection("archive", POSTGRES), connection("main", POSTGRES)),
+                    List.of(connection("archive"), connection("main")),
                     Operator.known(snapshot.databases()).connections());
             assertEquals(List.of(), Operator.known(snapshot.databases()).closed());
             assertFalse(snapshot.toString().contains("127.0.0.1:1/"), "no address is kept");
@@ -84,7 +85,9 @@ class DatabasesRealTest {
             Databases databases = Operator.known(operator.read().databases());
 
             assertEquals(
-                    List.of(connection("archive", ""), connection("main", "")),
+                    List.of(
+                            DatabaseConnection.named(new MountPath("ledger/"), "archive"),
+                            DatabaseConnection.named(new MountPath("ledger/"), "main")),
                     databases.connections());
             assertEquals(
                     List.of("ledger/", "unused/"),
@@ -109,8 +112,15 @@ class DatabasesRealTest {
         MovingConnections.test(Product.OPENBAO);
     }
 
-    private static DatabaseConnection connection(String name, String plugin) {
-        return new DatabaseConnection(new MountPath("ledger/"), name, plugin, "", null);
+    private static DatabaseConnection connection(String name) {
+        return new DatabaseConnection(
+                new MountPath("ledger/"),
+                name,
+                POSTGRES,
+                "",
+                null,
+                true,
+                DatabaseLogin.of("127.0.0.1:1", "app"));
     }
 
     private static Operator at(String token) {
