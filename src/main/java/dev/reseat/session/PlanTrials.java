@@ -18,7 +18,7 @@ final class PlanTrials {
     private static final Refusal WAITING =
             new Refusal(
                     Refusal.Code.REHEARSAL_RUNS,
-                    "Nothing was sent, because an earlier trial or rehearsal still waits for this cluster. Its build may hang as it starts. Try again in two minutes.");
+                    "Nothing was sent, because an earlier trial, a rehearsal or its removal still waits for this cluster. A build may hang as it starts. Try again in two minutes.");
 
     private final Connection connection;
     private final Runs runs;
@@ -57,8 +57,10 @@ final class PlanTrials {
                     && approval.accepted().contains(Check.Code.REHEARSAL_UNCLEAR)) {
                 // Only a fault of the file could stop the plan, and a start may hang without its
                 // variables.
-                found.add(TrialText.onlyFile(trial));
-                trials.add(trial.with(Trial.Copy.CHECKS_FILE));
+                found.add(TrialText.notStarted(trial));
+                if (TrialRule.mayCheckFiles(plan)) {
+                    trials.add(trial.with(Trial.Copy.CHECKS_FILE));
+                }
             } else {
                 trials.add(trial);
             }

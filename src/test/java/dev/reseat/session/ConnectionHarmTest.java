@@ -10,6 +10,7 @@ import dev.reseat.cli.CommandUser;
 import dev.reseat.cli.PrintedSteps;
 import dev.reseat.fakes.Example;
 import dev.reseat.fakes.FakeRuns;
+import dev.reseat.fakes.Trials;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Check.Code;
 import dev.reseat.reload.ConnectionResult;
@@ -22,6 +23,8 @@ import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.journal.JournalException;
 import dev.reseat.reload.memory.NextStep.Kind;
+import dev.reseat.reload.rehearsal.Trial;
+import dev.reseat.reload.rehearsal.TrialRule;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.ui.reload.run.PageButtons;
 import dev.reseat.vault.answer.Answer;
@@ -30,6 +33,7 @@ import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
+import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.Databases;
 import java.nio.file.Path;
@@ -260,5 +264,30 @@ class ConnectionHarmTest {
 
         assertTrue(step.contains("Check the user and password"), step);
         assertFalse(step.contains("database is up"), step);
+    }
+
+    @Test
+    void anEnginesReloadChecksTheFilesOfItsOpenConnectionsOnly() {
+        rig.databases(CATALOG, DEAD, running(EAST, "open", NEW));
+        Assessment now = Assessment.of(rig.snapshot().withRights(Example.known(Trials.all())));
+
+        List<Trial> trials = new TrialRule(now, rig.plan(EAST.value())).trials();
+
+        assertEquals(List.of(NEW), trials.stream().map(trial -> trial.change().to()).toList());
+    }
+
+    @Test
+    void aBuildThatStopsThePlanHidesNoOtherDeadConnection() {
+        DatabaseConnection alone = new DatabaseConnection(WEST, "alone", "pg", NEW.version(), null);
+        rig.databases(CATALOG, DEAD, running(EAST, "open", OLD), alone);
+
+        ReloadPlan plan = rig.plan(EAST.value(), WEST.value());
+
+        assertEquals(List.of(Code.FAILS_ON_NODE), risks(plan));
+        assertTrue(
+                plan.checks().stream()
+                        .anyMatch(c ->
+                                c.code() == Code.CONNECTIONS_MAY_FAIL
+                                        && c.text().startsWith("alone in west/")));
     }
 }

@@ -108,7 +108,7 @@ class KnownHarmTest {
         site.cluster.putFile(Plans.NEW);
         ReloadPlan plan = site.planFor(MOUNT, Plans.NEW);
         Check note =
-                TrialText.onlyFile(
+                TrialText.notStarted(
                         Trial.ofFile(PluginChange.of(plan).getFirst(), Optional.empty()));
         ReloadRun move = site.send(TrialRule.adding(plan, accepted ? List.of(note) : List.of()));
         Session session = site.session();

@@ -177,6 +177,19 @@ class TrialRuleTest {
     }
 
     @Test
+    void anIncompleteListOfNodesMayHideStandbys() {
+        Part<List<Node>> partial =
+                Example.partial(Example.threeNodes().subList(0, 1), "read on sys/ha-status");
+        for (ServerTraits traits : List.of(BAO_2_6, BAO_2_7)) {
+            ReloadPlan plan =
+                    move(cluster(traits, Plans.OLD, OWN_FILE).withNodes(partial), Plans.NEW);
+
+            assertEquals(traits.standbysCanCrash(), plan.says(Check.Code.TRIAL_OPEN));
+            assertTrue(plan.announcesTrial());
+        }
+    }
+
+    @Test
     void aTokenThatMayNotDisableMountsStillAsksTheStandbys() {
         ClusterSnapshot cluster =
                 without(

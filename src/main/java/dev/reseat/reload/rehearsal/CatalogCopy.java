@@ -100,11 +100,17 @@ final class CatalogCopy {
         if (blamesFile(answer, words)) {
             return new WouldFail(words);
         }
+        if (starts && answer instanceof Answer.Lost lost && lost.suspect()) {
+            // An agent gives up after the server's errors, and hides them.
+            return new WouldFail(words);
+        }
         if (!failedToStart(answer)) {
             return new CannotTell(StartText.shortened(words));
         }
         if (!starts) {
-            return new Awaited();
+            return PluginErrorGuide.programEnded(words)
+                    ? new Awaited()
+                    : new CannotTell(StartText.shortened(words));
         }
         if (words.contains(NEEDS_MOUNT)) {
             return new CannotTell("it starts only for a real mount");

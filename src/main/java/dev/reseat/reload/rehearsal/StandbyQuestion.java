@@ -164,7 +164,10 @@ final class StandbyQuestion {
         if (!failedToStart(answer, words)) {
             return new CannotTell(StartText.shortened(words));
         }
-        return trial.hasOptions() && !StartText.faultOfFile(words)
+        // A program that ends before it speaks to the server has seen no options.
+        boolean optionsMayHelp =
+                !StartText.faultOfFile(words) && !PluginErrorGuide.programEnded(words);
+        return trial.hasOptions() && optionsMayHelp
                 ? CannotTell.WITHOUT_OPTIONS
                 : new WouldFail(words);
     }

@@ -5,6 +5,7 @@ import dev.reseat.reload.PlannedConnection;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadTarget.Connections.Config;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.plan.RehearsalLimits;
 import dev.reseat.reload.plan.WayBackChecks;
@@ -18,6 +19,7 @@ import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.Databases;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.traits.ServerTraits;
@@ -71,6 +73,10 @@ public final class TrialRule {
             boolean checksFile = files.removeIf(build::startsAs) && trial.copy() == Trial.Copy.NONE;
             trials.add(checksFile ? trial.with(Trial.Copy.CHECKS_FILE) : trial);
         }
+        if (plan.traits().standbysCanCrash()
+                && trials.stream().anyMatch(t -> t.copy() == Trial.Copy.STARTS)) {
+            unlistedStandbys().map(TrialText::withoutStandbys).ifPresent(notes::add);
+        }
         files.forEach(build -> trials.add(Trial.ofFile(build, file(build))));
         if (!trials.isEmpty()) {
             notes.addAll(TrialText.planned(trials, PlannedNode.activeOf(plan.nodes())));
@@ -117,33 +123,50 @@ public final class TrialRule {
                         .anyMatch(node -> !node.active() && !node.absent());
     }
 
+    /// A right file is answered with an error, which an agent would repeat for a long time.
+    public static boolean mayCheckFiles(ReloadPlan plan) {
+        return !plan.says(Check.Code.AGENT_MAY_REPEAT);
+    }
+
+    /// Returns why there may be standbys with plugins that the snapshot lacks, as a clause.
+    private Optional<String> unlistedStandbys() {
+        return plan.traits().othersRunPlugins()
+                ? RehearsalLimits.unlistedNodes(snapshot.nodes())
+                : Optional.empty();
+    }
+
     /// Lists the builds that the active node starts for something that works, and that has nothing to fall back on. Beside standbys,
     /// that holds for every build.
     private Set<PluginChange> filesAtStake() {
         Set<PluginChange> builds = new LinkedHashSet<>();
-        // A right file is answered with an error, which an agent would repeat for a long time.
+
         if (plan.nodes().stream().noneMatch(node -> node.role() == NodeRole.ACTIVE)
-                || plan.says(Check.Code.AGENT_MAY_REPEAT)) {
+                || !mayCheckFiles(plan)) {
             return builds;
         }
-        boolean besideStandbys = standbysRunPlugins(snapshot);
+        boolean besideStandbys = standbysRunPlugins(snapshot) || unlistedStandbys().isPresent();
         for (PlannedMount mount : plan.mounts()) {
             PluginBuild to = mount.expected().filter(build -> !build.builtin()).orElse(null);
             if (to != null && works(mount.path()) && (besideStandbys || !mount.changes())) {
                 builds.add(new PluginChange(mount.path().type(), mount.plugin(), to, to));
             }
         }
+        Set<Config> dead =
+                snapshot
+                        .databases()
+                        .known()
+                        .orElse(Databases.NONE)
+                        .cannotStart(snapshot.traits())
+                        .stream()
+                        .map(c -> new Config(c.engine(), c.name()))
+                        .collect(Collectors.toSet());
         for (PlannedConnection c : plan.connections()) {
             PluginBuild to = c.starts();
             // Any other move of a connection is refused if its plugin doesn't start, and leaves it
             // open.
             boolean closesFirst = !plan.mounts().isEmpty() || !c.pinned().isEmpty();
-            if (to != null
-                    && !to.builtin()
-                    && c.read()
-                    && closesFirst
-                    && !c.failed()
-                    && works(c.config().engine())) {
+            boolean open = !c.failed() && !dead.contains(c.config()) && works(c.config().engine());
+            if (to != null && !to.builtin() && c.read() && closesFirst && open) {
                 builds.add(new PluginChange(PluginType.DATABASE, c.plugin(), to, to));
             }
         }

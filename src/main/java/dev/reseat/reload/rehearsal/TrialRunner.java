@@ -10,6 +10,7 @@ import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.plugins.TemporaryName;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
@@ -103,7 +104,14 @@ public final class TrialRunner {
         }
         PlannedNode active = PlannedNode.activeOf(plan.nodes());
         TrialResult result = new CatalogCopy(cluster, copy, active.asked()).run(trial, active);
-        leftovers.afterRemoval(copy, result.left().stream().findFirst());
+        // A start without an answer may still save the copy, so the next connection looks again.
+        boolean open =
+                trial.copy() == Trial.Copy.STARTS
+                        && result.requests().stream()
+                                .anyMatch(r -> r.answer() instanceof Answer.Lost);
+        if (!open && result.left().isEmpty()) {
+            leftovers.forget(copy);
+        }
         return result;
     }
 

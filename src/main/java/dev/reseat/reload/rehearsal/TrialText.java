@@ -74,7 +74,9 @@ public final class TrialText {
                                 .formatted(
                                         Plurals.some(standbys),
                                         build,
-                                        trial.hasOptions() ? "its file is at fault" : "that fails",
+                                        trial.hasOptions()
+                                                ? "its file is at fault or it ends at once"
+                                                : "that fails",
                                         TemporaryName.PREFIX,
                                         Capabilities.mount(trial.change().type()));
         return new Check(Check.Level.NOTE, Check.Code.TRIED_FIRST, standbys, text, "");
@@ -89,12 +91,19 @@ public final class TrialText {
     }
 
     /// Says that a build isn't started, because the user has accepted that it fails without its variables.
-    public static Check onlyFile(Trial trial) {
+    public static Check notStarted(Trial trial) {
         return new Check(
                 Check.Level.NOTE,
                 Check.Code.REHEARSAL_UNCLEAR,
-                "Reseat checks only the file of %s, because you have accepted that it may fail its trial."
+                "Reseat doesn’t start %s first, because you have accepted that it may fail without its variables."
                         .formatted(trial.change().label()));
+    }
+
+    /// Says that no standby is asked.
+    ///
+    /// @param why a clause
+    static Check withoutStandbys(String why) {
+        return open("Reseat asks no standby first, because %s.".formatted(why));
     }
 
     /// Returns the failures of a trial, all that it leaves open, what it has passed, and its requests.

@@ -149,6 +149,7 @@ class TrialRequestsTest {
         "cannot open hsm.conf, false, true",
         "cannot open hsm.conf, true, false",
         "checksums did not match, true, true",
+        "Unrecognized remote plugin message, true, true",
         "plugin not found in the catalog: docs, false, false",
         "path is already in use at x/, false, false"
     })
@@ -331,8 +332,29 @@ class TrialRequestsTest {
                     Check.Code.TRIAL_OPEN,
                     checks(Trial.Copy.STARTS, false).getFirst().code(),
                     answer::toString);
-            assertEquals(List.of(), kept.all());
+            assertEquals(
+                    answer instanceof Answer.Lost,
+                    !kept.all().isEmpty(),
+                    "only a lost request may still save the copy");
         }
+    }
+
+    @Test
+    void anAgentThatGivesUpOnTheCopyStopsThePlan() {
+        copyGets(
+                new Answer.Lost(
+                        "an agent or proxy in between gave up ("
+                                + Answer.Lost.AGENT_GAVE_UP
+                                + ")"));
+
+        assertTrue(checks(Trial.Copy.STARTS, false).getFirst().fails());
+    }
+
+    @Test
+    void anErrorFromBeforeTheProgramHasRunShowsNothingAboutItsFile() {
+        copyGets(failedStart("context canceled"));
+
+        assertEquals(Check.Level.NOTE, checks(Trial.Copy.CHECKS_FILE, false).getFirst().level());
     }
 
     @Test
