@@ -16,6 +16,8 @@ public final class IdleSessions {
     private final Map<Integer, Integer> byHost = new HashMap<>();
     private final Map<DatabaseLogin, Integer> byLogin = new HashMap<>();
 
+    /// Counts sessions of a login.
+    ///
     /// @param count negative to take sessions back
     public void add(@Nullable DatabaseLogin login, int count) {
         if (login != null) {

@@ -18,7 +18,7 @@ final class PlanTrials {
     private static final Refusal WAITING =
             new Refusal(
                     Refusal.Code.REHEARSAL_RUNS,
-                    "Nothing was sent, because an earlier trial, a rehearsal or its removal still waits for this cluster. A build may hang as it starts. Try again in two minutes.");
+                    "An earlier trial, a rehearsal or its removal still waits for this cluster. A build may hang as it starts. Try again in two minutes.");
 
     private final Connection connection;
     private final Runs runs;

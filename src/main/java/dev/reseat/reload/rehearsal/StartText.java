@@ -67,6 +67,8 @@ public final class StartText {
     /// Explains a failed start, and says what to do about it.
     @FunctionalInterface
     interface Cause {
+        /// Returns sentences.
+        ///
         /// @param nodes those to name; empty for a text that tells only whether two causes are the same
         String of(Finding failed, String words, List<String> nodes);
     }

@@ -146,6 +146,23 @@ class RehearsalFirstTest {
     }
 
     @Test
+    void aFailedTrialHidesTheGreenCardOfAnEarlierRehearsal() {
+        Toolkit.run(() -> {
+            SampleWindow window = plan(single());
+            window.runs.rehearsing(Trials.of(window.plan(), _ -> new Starts()));
+            window.press("#reload-rehearse").arrange();
+            assertTrue(says(window, "#reload-panel", " starts on "));
+
+            window.runs.trying(
+                    Trials.of(window.plan(), _ -> new WouldFail("checksums did not match")));
+            window.press("#reload-review").arrange();
+            window.press("#reload-confirm-send").arrange();
+
+            assertFalse(says(window, "#reload-panel", " starts on "));
+        });
+    }
+
+    @Test
     void aRunSaysThatItsTrialHadNoResult() {
         Toolkit.run(() -> {
             SampleWindow window = plan(setBack("docs-2").withRights(Example.known(Trials.all())));

@@ -224,7 +224,11 @@ public final class PlanView extends VBox {
         if (!denied.isEmpty()) {
             cards.add(PlanCards.denied(denied));
         }
-        List<Card> tried = rehearsal.all();
+        // A trial that has failed since outdates a good rehearsal.
+        List<Card> tried =
+                rehearsal.all().stream()
+                        .filter(card -> failedTrial.isEmpty() || card.tone() != Tone.SUCCESS)
+                        .toList();
         cards.addAll(tried);
         notices.show(cards, model.names());
         // The answer to a button of the footer comes into sight, unless that would move something
