@@ -427,7 +427,7 @@ class ConnectionResetsTest {
     @Test
     void theHashesOfALoginReachNoEvent() throws Exception {
         logins = _ -> KEEPER;
-        String recorded = reload() + " " + snapshot();
+        String recorded = reload().plan() + " " + stage.journal.events() + " " + snapshot();
 
         assertFalse(recorded.contains(Integer.toString(KEEPER.host())));
         assertFalse(recorded.contains(Integer.toString(KEEPER.login())));
