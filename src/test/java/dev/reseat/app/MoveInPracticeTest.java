@@ -71,6 +71,12 @@ class MoveInPracticeTest {
             if (!copy.isEmpty()) {
                 stage.press(copy);
                 stage.press("reload-rehearse");
+                stage.await(
+                        "each node has the file",
+                        () ->
+                                app.reload().stateProperty().get() instanceof ReloadState.Planning p
+                                        && !p.plan().fails());
+                stage.press("reload-rehearse");
                 stage.await("the rehearsal has ended", () -> rehearsed(app));
                 stage.await(
                         "it starts everywhere",

@@ -92,6 +92,8 @@ class AutomationRealTest {
                     user.json("reload --plugin lab --to v1.2.0 --rehearse --yes")
                             .ends(3)
                             .texts("/accept"));
+            // No trial initializes the plugin.
+            lab("v1.2.0").steer(plugins, Steering.asBuilt().failsToInitialise("no licence"));
             assertEquals(3, shell.end(shell.start(examples.next())), shell::printed);
             JsonNode failed = JsonMapper.shared().readTree(folder.resolve("run.json"));
             assertEquals(
