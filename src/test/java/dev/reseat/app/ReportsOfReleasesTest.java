@@ -35,6 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// `9167b4d8` has the copy loop that keeps good files, and a connection that is down after its engine's reload.
 /// `73dd1e07` has a failed move of connections without a cure, and the earlier words about resets and `sudo`.
 /// `c6ac3dab` has a restart with a ticket, a registration, a good move, and one that fails on a standby.
+/// `cfdb94ac` has a database engine's reload, a good and a failed trial, and three moves.
 class ReportsOfReleasesTest {
     private static final Path STORED = Path.of("src/test/resources/stored");
     private static final Pattern IN_UTC = Pattern.compile("[0-9-]{10} [0-9:]{8} \\+00:00");
@@ -87,7 +88,10 @@ class ReportsOfReleasesTest {
         "73dd1e07, json, 4",
         "c6ac3dab, md, 4",
         "c6ac3dab, csv, 4",
-        "c6ac3dab, json, 4"
+        "c6ac3dab, json, 4",
+        "cfdb94ac, md, 6",
+        "cfdb94ac, csv, 6",
+        "cfdb94ac, json, 6"
     })
     void reportsOfOldRunsKeepTheirFacts(String commit, String extension, int count)
             throws IOException {
