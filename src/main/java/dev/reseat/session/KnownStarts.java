@@ -158,6 +158,18 @@ final class KnownStarts {
                 .toList();
     }
 
+    /// Forgets that the rehearsal of a build couldn't begin because of a file's permissions.
+    synchronized void permitted(PluginChange build) {
+        rehearsed =
+                rehearsed.map(r -> {
+                    List<Finding> kept =
+                            r.result().findings().stream()
+                                    .filter(t -> !(t.needsChmod() && t.change().startsAs(build)))
+                                    .toList();
+                    return r.with(new RehearsalResult(kept, r.result().left()), r.running());
+                });
+    }
+
     synchronized boolean rehearsing() {
         return rehearsed.filter(RehearsedVersions::running).isPresent();
     }

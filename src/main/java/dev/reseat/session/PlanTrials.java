@@ -2,6 +2,7 @@ package dev.reseat.session;
 
 import dev.reseat.reload.Check;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.Trial;
 import dev.reseat.reload.rehearsal.TrialResult;
 import dev.reseat.reload.rehearsal.TrialRule;
@@ -87,6 +88,13 @@ final class PlanTrials {
                         .map(Check::text)
                         .collect(Collectors.joining(" "));
         return new Refused(new Refusal(Refusal.Code.RISK_NOT_ACCEPTED, why));
+    }
+
+    /// Returns true if each node may execute the file of the build that a change replaces. Blocks.
+    boolean mayExecuteRunningBuild(ReloadPlan plan, PluginChange change) {
+        return runs.tryFirst(connection, plan, List.of(Trial.ofRunningFiles(change))).stream()
+                .flatMap(List::stream)
+                .anyMatch(TrialResult::permitted);
     }
 
     /// The checks of files share a round trip. A start goes alone, so that the user can cancel before the next.

@@ -462,6 +462,25 @@ public final class Session {
         return (again || shared.starts().outdated(draft, now)) && ask(draft, now).isPresent();
     }
 
+    /// Finds out without a temporary mount if a file still needs the `chmod` that a rehearsal has asked for. Blocks.
+    public void askAboutPermissions(ReloadPlan plan) {
+        if (!plan.says(Check.Code.FILE_CHECKED_FIRST)
+                || objectionToRehearsal(Approval.of(plan)).isPresent()) {
+            return;
+        }
+        List<PluginChange> denied =
+                findings(plan).stream()
+                        .filter(Finding::needsChmod)
+                        .map(Finding::change)
+                        .distinct()
+                        .toList();
+        for (PluginChange change : denied) {
+            if (trials.mayExecuteRunningBuild(plan, change)) {
+                shared.starts().permitted(change);
+            }
+        }
+    }
+
     /// Returns what is known after the answer. Empty if there is nothing to ask.
     private Optional<KnownStarts> ask(ReloadPlan draft, Assessment now) {
         if (!connection.reaches(draft)

@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Registers a copy of a catalog entry without a type, so that the active node starts its program to learn that. The server
+/// Registers a copy of a catalog entry without a type, so that a node starts its program to learn that. The server
 /// initializes nothing, holds up no login, and saves the copy only if the program starts.
 ///
 /// Seen on Vault 1.21.4 and 2.0.1, and on OpenBao 2.6.2 and 2.7.2. `TrialRealTest` holds it.
@@ -32,13 +32,13 @@ final class CatalogCopy {
 
     private final Cluster cluster;
     private final TemporaryMount copy;
-    private final NodeAddress active;
+    private final NodeAddress asked;
     private final List<TrialResult.Request> requests = new ArrayList<>();
 
-    CatalogCopy(Cluster cluster, TemporaryMount copy, NodeAddress active) {
+    CatalogCopy(Cluster cluster, TemporaryMount copy, NodeAddress asked) {
         this.cluster = cluster;
         this.copy = copy;
-        this.active = active;
+        this.asked = asked;
     }
 
     /// Registers the copy, and removes it if the server may have saved it.
@@ -72,7 +72,7 @@ final class CatalogCopy {
     }
 
     private Part<PluginProgram> readEntry(Trial trial) {
-        return ProgramRow.read(cluster, active, trial.change(), trial.change().to());
+        return ProgramRow.read(cluster, asked, trial.change(), trial.change().to());
     }
 
     private Outcome register(Trial trial, Part<PluginProgram> entry) {
@@ -137,7 +137,7 @@ final class CatalogCopy {
     ///
     /// @param saved true if the server has said so. A standby's catalog may not show that yet.
     Optional<String> remove(boolean saved) {
-        Catalog catalog = cluster.readCatalog(active).known().orElse(null);
+        Catalog catalog = cluster.readCatalog(asked).known().orElse(null);
         List<PlannedRequest> removals = new ArrayList<>();
         for (Plugin row : catalog == null ? List.<Plugin>of() : catalog.plugins()) {
             if (row.name().equals(copy.name())) {
@@ -163,8 +163,8 @@ final class CatalogCopy {
     }
 
     private Answer send(PlannedRequest request) {
-        Answer answer = cluster.send(active, request);
-        requests.add(new TrialResult.Request(active, request, answer));
+        Answer answer = cluster.send(asked, request);
+        requests.add(new TrialResult.Request(asked, request, answer));
         return answer;
     }
 }

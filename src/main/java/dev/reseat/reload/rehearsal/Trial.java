@@ -24,6 +24,8 @@ public record Trial(
         NONE,
         /// The server checks the sum and executes the file, but none of the plugin's code runs.
         CHECKS_FILE,
+        /// The same check on every node of the plan. A standby of OpenBao 2.7.2 makes it with its own file.
+        CHECKS_EACH_FILE,
         /// The plugin starts, without its variables.
         STARTS
     }
@@ -35,6 +37,13 @@ public record Trial(
 
     public static Trial ofFile(PluginChange change, Optional<String> file) {
         return new Trial(change, Copy.CHECKS_FILE, file, List.of(), Set.of(), false);
+    }
+
+    /// Checks the files of the build that a change replaces. Asked for its real entry, a standby would join the running process.
+    public static Trial ofRunningFiles(PluginChange change) {
+        PluginChange running =
+                new PluginChange(change.type(), change.plugin(), change.from(), change.from());
+        return ofFile(running, Optional.empty()).with(Copy.CHECKS_EACH_FILE);
     }
 
     public Trial with(Copy other) {

@@ -1,6 +1,11 @@
 package dev.reseat.reload.rehearsal;
 
+import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
+import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
+import dev.reseat.reload.rehearsal.RehearsalResult.Fails;
 import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
+import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
+import dev.reseat.vault.PluginErrorGuide;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.PlannedRequest;
@@ -20,6 +25,17 @@ public record TrialResult(
         findings = List.copyOf(findings);
         requests = List.copyOf(requests);
         left = List.copyOf(left);
+    }
+
+    /// Returns true if each node has answered, and none lacks the permission to read or execute the file.
+    public boolean permitted() {
+        return findings.stream()
+                .allMatch(f ->
+                        switch (f.outcome()) {
+                            case Fails fails -> !PluginErrorGuide.notPermitted(fails.words());
+                            case CannotTell _ -> false;
+                            case Starts _, Awaited _ -> true;
+                        });
     }
 
     /// Adds what other nodes have shown.

@@ -59,13 +59,24 @@ public final class TrialRunner {
     }
 
     private TrialResult run(ReloadPlan plan, Trial trial) {
+        if (trial.copy() == Trial.Copy.CHECKS_EACH_FILE) {
+            return joined(
+                    plan.nodes().stream()
+                            .filter(node ->
+                                    node.whyUnreadable().isEmpty()
+                                            || node.role() == NodeRole.ACTIVE)
+                            .<Supplier<TrialResult>>map(node ->
+                                    () -> register(node, trial, named(TemporaryName.COPY, trial)))
+                            .toList());
+        }
+        PlannedNode active = PlannedNode.activeOf(plan.nodes());
         TemporaryMount copy = named(TemporaryName.COPY, trial);
-        Supplier<TrialResult> atActive = () -> register(plan, trial, copy);
+        Supplier<TrialResult> atActive = () -> register(active, trial, copy);
         if (trial.onlyChecksFile()) {
             return atActive.get();
         }
         if (trial.standbys().isEmpty()) {
-            return recorded(plan, trial, copy, atActive).orElseGet(() -> unrecorded(plan, trial));
+            return recorded(plan, trial, copy, atActive).orElseGet(() -> unrecorded(active, trial));
         }
         TemporaryMount mount = named(TemporaryName.QUESTION, trial);
         StandbyQuestion question = new StandbyQuestion(cluster, leftovers, trial, mount);
@@ -95,15 +106,14 @@ public final class TrialRunner {
         return leftovers.named(kind, trial.change(), trial.change().to().version());
     }
 
-    private TrialResult register(ReloadPlan plan, Trial trial, TemporaryMount copy) {
+    private TrialResult register(PlannedNode node, Trial trial, TemporaryMount copy) {
         try {
             leftovers.note(copy);
         } catch (IOException e) {
             LOG.log(System.Logger.Level.WARNING, "no note of a catalog entry’s copy", e);
-            return unrecorded(plan, trial);
+            return unrecorded(node, trial);
         }
-        PlannedNode active = PlannedNode.activeOf(plan.nodes());
-        TrialResult result = new CatalogCopy(cluster, copy, active.asked()).run(trial, active);
+        TrialResult result = new CatalogCopy(cluster, copy, node.asked()).run(trial, node);
         // A start without an answer may still save the copy, so the next connection looks again.
         boolean open =
                 trial.copy() == Trial.Copy.STARTS
@@ -115,9 +125,8 @@ public final class TrialRunner {
         return result;
     }
 
-    private static TrialResult unrecorded(ReloadPlan plan, Trial trial) {
-        Finding finding =
-                new Finding(trial.change(), PlannedNode.activeOf(plan.nodes()), UNRECORDED);
+    private static TrialResult unrecorded(PlannedNode node, Trial trial) {
+        Finding finding = new Finding(trial.change(), node, UNRECORDED);
         return new TrialResult(trial, List.of(finding), List.of(), List.of());
     }
 

@@ -16,6 +16,7 @@ import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
+import dev.reseat.reload.rehearsal.Trial;
 import dev.reseat.ui.window.fixtures.Gallery;
 import dev.reseat.ui.window.fixtures.Headless;
 import dev.reseat.ui.window.fixtures.SampleWindow;
@@ -289,18 +290,42 @@ class RehearsalFirstTest {
     void noFailureMakesARehearsalBlueBesideStandbys() {
         Toolkit.run(() -> {
             SampleWindow window = plan(setBack("docs-2").withRights(Example.known(Trials.all())));
-            for (Outcome outcome :
-                    List.of(
-                            new CannotTell(
-                                    "it can’t begin",
-                                    false,
-                                    Optional.of(new Cure("Run this.", true))),
-                            new WouldFail("exec format error"))) {
-                window.runs.rehearsing(Trials.of(window.plan(), _ -> outcome));
-                window.press("#reload-rehearse").arrange();
+            window.runs.rehearsing(
+                    Trials.of(window.plan(), _ -> new WouldFail("exec format error")));
+            window.press("#reload-rehearse").arrange();
 
-                assertFalse(blue(window, "#reload-rehearse"));
+            assertFalse(blue(window, "#reload-rehearse"));
+        });
+    }
+
+    @Test
+    void besideStandbysCheckAgainFindsOutIfAFileStillNeedsChmod() {
+        Toolkit.run(() -> {
+            SampleWindow window = plan(setBack("docs-2").withRights(Example.known(Trials.all())));
+            Optional<Cure> cure = Optional.of(new Cure("Run this.", true));
+            window.runs.rehearsing(
+                    Trials.of(window.plan(), _ -> new CannotTell("it can’t begin", false, cure)));
+            window.press("#reload-rehearse").arrange();
+            // A further rehearsal would end the failure.
+            window.runs.rehearsing(Trials.of(window.plan(), _ -> new Starts()));
+
+            for (Outcome uncured :
+                    List.of(
+                            new WouldFail("fork/exec /plugins/docs: permission denied"),
+                            new CannotTell("it didn’t answer"))) {
+                window.runs.trying(Trials.of(window.plan(), n -> n == 2 ? uncured : new Starts()));
+                assertTrue(blue(window, "#reload-rehearse"));
+                window.press("#reload-rehearse").arrange();
+                assertFalse(blue(window, "#reload-review"));
+                assertFalse(blue(window, "#reload-rehearse-chosen"));
             }
+            window.runs.trying(Trials.of(window.plan(), _ -> new Starts()));
+            window.press("#reload-rehearse").arrange();
+
+            assertEquals(Plans.NEW, window.runs.tried().getLast().change().to());
+            assertEquals(Trial.Copy.CHECKS_EACH_FILE, window.runs.tried().getLast().copy());
+            assertTrue(blue(window, "#reload-review"));
+            assertFalse(says(window, "#reload-panel", "Run this."));
         });
     }
 

@@ -68,7 +68,12 @@ public final class RehearsalModel {
 
     /// Asks the nodes although the snapshot is the same, because the user has repaired something.
     public void askAgain(ReloadPlan plan) {
-        session.get().ifPresent(s -> questions.ask(() -> s.askNodes(plan, true)));
+        session.get()
+                .ifPresent(s ->
+                        questions.ask(() -> {
+                            s.askAboutPermissions(plan);
+                            return s.askNodes(plan, true);
+                        }));
     }
 
     /// Rehearses the plan, if that is possible. On production, first asks for the name.

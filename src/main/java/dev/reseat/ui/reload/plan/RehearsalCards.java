@@ -29,7 +29,7 @@ import java.util.function.Function;
 /// Tells where a plan's new plugin versions don't start, and the progress and result of a rehearsal. Pure.
 ///
 /// @param rehearse begins a rehearsal
-/// @param ask asks the nodes again for their files, which starts nothing
+/// @param ask asks the nodes again about their files, which makes no mount
 /// @param copying copies programs to simulated nodes; empty on a real cluster
 record RehearsalCards(
         ReloadPlan plan,
@@ -46,11 +46,8 @@ record RehearsalCards(
         if (asks()) {
             String text = Messages.text("reload.checkAgain");
             return Optional.of(
-                    button(text, !failedNodes().isEmpty(), ask)
-                            .about(
-                                    Messages.text(
-                                            "reload.rehearse.ask",
-                                            versions(PluginChange.startedBy(plan)))));
+                    button(text, asksAboutPermissions() || !failedNodes().isEmpty(), ask)
+                            .about(aboutAsking()));
         }
         if (known.busy() || !known.offered()) {
             return Optional.empty();
@@ -70,9 +67,18 @@ record RehearsalCards(
 
     /// Returns true if the button only asks the nodes again.
     boolean asks() {
-        return !known.busy()
-                && plan.says(Check.Code.FAILS_ON_NODE)
-                && (!known.offered() || lacksFile());
+        boolean forFiles = plan.says(Check.Code.FAILS_ON_NODE) && (!known.offered() || lacksFile());
+        return !known.busy() && (forFiles || asksAboutPermissions());
+    }
+
+    private boolean asksAboutPermissions() {
+        return needsChmod() && known.risk().isPresent() && plan.says(Check.Code.FILE_CHECKED_FIRST);
+    }
+
+    private String aboutAsking() {
+        return asksAboutPermissions()
+                ? Messages.text("reload.rehearse.askPermissions")
+                : Messages.text("reload.rehearse.ask", versions(PluginChange.startedBy(plan)));
     }
 
     private String rehearseText() {
@@ -93,7 +99,7 @@ record RehearsalCards(
         return known.findings().stream().anyMatch(f -> f.outcome() instanceof Missing);
     }
 
-    /// Returns true if the next step is to mend a file's permissions, and to rehearse again.
+    /// Returns true if the next step is to mend a file's permissions.
     boolean needsChmod() {
         return known.offered() && known.findings().stream().anyMatch(Finding::needsChmod);
     }
