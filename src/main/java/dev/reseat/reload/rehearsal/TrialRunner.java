@@ -60,14 +60,9 @@ public final class TrialRunner {
 
     private TrialResult run(ReloadPlan plan, Trial trial) {
         if (trial.copy() == Trial.Copy.CHECKS_EACH_FILE) {
-            return joined(
-                    plan.nodes().stream()
-                            .filter(node ->
-                                    node.whyUnreadable().isEmpty()
-                                            || node.role() == NodeRole.ACTIVE)
-                            .<Supplier<TrialResult>>map(node ->
-                                    () -> register(node, trial, named(TemporaryName.COPY, trial)))
-                            .toList());
+            return atOnce(cluster, plan.nodes(), node -> checkFile(node, trial)).stream()
+                    .reduce(TrialResult::and)
+                    .orElseThrow();
         }
         PlannedNode active = PlannedNode.activeOf(plan.nodes());
         TemporaryMount copy = named(TemporaryName.COPY, trial);
@@ -94,6 +89,16 @@ public final class TrialRunner {
         }
         parts.add(() -> question.unasked(UNRECORDED));
         return joined(parts);
+    }
+
+    /// A standby out of reach gets no request, and has no result.
+    private TrialResult checkFile(PlannedNode node, Trial trial) {
+        Optional<String> why = node.whyUnreadable().filter(_ -> node.role() != NodeRole.ACTIVE);
+        if (why.isEmpty()) {
+            return register(node, trial, named(TemporaryName.COPY, trial));
+        }
+        Finding finding = new Finding(trial.change(), node, new CannotTell(why.get()));
+        return new TrialResult(trial, List.of(finding), List.of(), List.of());
     }
 
     private TrialResult joined(List<Supplier<TrialResult>> parts) {
