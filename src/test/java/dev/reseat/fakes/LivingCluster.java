@@ -241,7 +241,8 @@ public final class LivingCluster extends PartialCluster {
         }
     }
 
-    private String setTo(String connection) {
+    /// Returns the version that a connection starts when it opens next.
+    public synchronized String setTo(String connection) {
         return pin.isEmpty() ? Objects.requireNonNull(connections.get(connection)).version() : pin;
     }
 

@@ -207,6 +207,9 @@ class AdviceLawsTest {
                             .toList();
             session.read();
             checkOwnPlan(new ReloadTarget.ActiveNode());
+            if (day.trouble == Trouble.CONNECTIONS) {
+                checkDefault(session, day.plan(List.of(LivingCluster.ENGINE), null), false);
+            }
             checkDefault(session, day.plan(mounts, null), false);
             ReloadPlan move = day.plan(mounts, Plans.NEW.version());
             checkDefault(session, move, false);

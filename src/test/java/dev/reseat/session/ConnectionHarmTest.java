@@ -171,6 +171,23 @@ class ConnectionHarmTest {
     }
 
     @Test
+    void aPinnedConnectionIsDeadFromItsFailureUntilItReportsAVersion() throws JournalException {
+        Catalog pinned =
+                new Catalog(
+                        CATALOG.plugins(),
+                        List.of(new Catalog.Pin(PluginType.DATABASE, "pg", OLD.version())));
+        DatabaseConnection open = new DatabaseConnection(WEST, "a", "pg", "", OLD.version());
+        rig.databases(pinned, open, new DatabaseConnection(WEST, "b", "pg", "", ""));
+        assertEquals(List.of(), risks(rig.plan(WEST.value())));
+
+        reloadOfWest(refused(WEST, "b", "").as(State.CANNOT_START, "plugin exited"));
+        assertEquals(List.of(Code.FAILS_ON_NODE), risks(rig.plan(WEST.value())));
+
+        rig.databases(pinned, open, new DatabaseConnection(WEST, "b", "pg", "", OLD.version()));
+        assertEquals(List.of(), risks(rig.plan(WEST.value())));
+    }
+
+    @Test
     void aDeadConnectionHoldsUpNoReloadThatPutsNothingAtStake() {
         DatabaseConnection leaves =
                 new DatabaseConnection(WEST, "leaves", "pg", NEW.version(), OLD.version());

@@ -121,8 +121,7 @@ final class KnownHarm {
                     ? Optional.of("its sessions can fill a database")
                     : Optional.empty();
         }
-        // Only a server with pins tells that a connection can't start, and only if that has a
-        // version of its own.
+        // Only a server with pins tells that a connection can't start.
         if (!plan.traits().pins()
                 || plan.mounts().stream().noneMatch(m -> m.path().equals(LivingCluster.ENGINE))) {
             return Optional.empty();
@@ -132,9 +131,7 @@ final class KnownHarm {
         Set<String> failing = new HashSet<>();
         Set<String> needed = new HashSet<>();
         for (DatabaseConnection c : now.databases().known().orElse(Databases.NONE).connections()) {
-            if (!c.version().isEmpty()) {
-                (closed.contains(c.label()) ? failing : needed).add(c.version());
-            }
+            (closed.contains(c.label()) ? failing : needed).add(cluster.setTo(c.name()));
         }
         return needed.stream()
                 .filter(failing::contains)

@@ -137,7 +137,7 @@ public final class ConnectionRules {
     static List<ManualStep> deadBuilds(Situation s, ReloadPlan plan) {
         Set<MountPath> reloaded =
                 plan.mounts().stream().map(PlannedMount::path).collect(Collectors.toSet());
-        return DeadBuild.metBy(s.now().snapshot(), reloaded::contains).stream()
+        return DeadBuild.metBy(s.now(), reloaded::contains).stream()
                 .map(build -> new ManualStep(ManualStep.Kind.REMOVE_OBSTACLE, build.sentences()))
                 .toList();
     }

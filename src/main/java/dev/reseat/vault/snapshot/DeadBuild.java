@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -19,7 +20,8 @@ import java.util.function.Predicate;
 public record DeadBuild(
         String program, List<DatabaseConnection> dead, List<DatabaseConnection> open) {
     /// Finds those that a reload of some engines would start. Leaves out a version that the catalog lacks, which has its own cure.
-    public static List<DeadBuild> metBy(ClusterSnapshot snapshot, Predicate<MountPath> reloaded) {
+    public static List<DeadBuild> metBy(Assessment now, Predicate<MountPath> reloaded) {
+        ClusterSnapshot snapshot = now.snapshot();
         Map<String, List<DatabaseConnection>> dead = new HashMap<>();
         Map<String, List<DatabaseConnection>> open = new TreeMap<>();
         for (DatabaseConnection c :
@@ -27,7 +29,7 @@ public record DeadBuild(
             if (c.next(snapshot.catalog()) instanceof NextStart.NoRow) {
                 continue;
             }
-            if (c.cannotStart(snapshot.traits())) {
+            if (c.cannotStart(snapshot.traits()) || failsWithPin(c, now)) {
                 dead.computeIfAbsent(nextProgram(c, snapshot), _ -> new ArrayList<>()).add(c);
             } else if (reloaded.test(c.engine())) {
                 open.computeIfAbsent(nextProgram(c, snapshot), _ -> new ArrayList<>()).add(c);
@@ -43,14 +45,24 @@ public record DeadBuild(
         return met;
     }
 
+    /// A pinned connection that reports no version may have opened before the pin, unless it has failed with that version since.
+    private static boolean failsWithPin(DatabaseConnection c, Assessment now) {
+        return !c.reportsVersion()
+                && pin(c, now.snapshot())
+                        .flatMap(version ->
+                                now.failureOf(c).filter(f -> f.tried().version().equals(version)))
+                        .isPresent();
+    }
+
     private static String nextProgram(DatabaseConnection c, ClusterSnapshot snapshot) {
-        String version =
-                snapshot.catalog()
-                        .known()
-                        .flatMap(catalog -> catalog.pin(PluginType.DATABASE, c.plugin()))
-                        .map(Catalog.Pin::version)
-                        .orElse(c.version());
-        return c.plugin() + " " + version;
+        return c.plugin() + " " + pin(c, snapshot).orElse(c.version());
+    }
+
+    private static Optional<String> pin(DatabaseConnection c, ClusterSnapshot snapshot) {
+        return snapshot.catalog()
+                .known()
+                .flatMap(catalog -> catalog.pin(PluginType.DATABASE, c.plugin()))
+                .map(Catalog.Pin::version);
     }
 
     /// Says what a reload may do, and what to do first.
