@@ -75,6 +75,9 @@ final class PlanTrials {
             if (results == null) {
                 return new Refused(WAITING);
             }
+            if (results.isEmpty()) {
+                return new Refused(Refusal.ENDED);
+            }
             results.forEach(result -> found.addAll(TrialText.checks(result, plan)));
         }
         if (found.stream().noneMatch(Check::fails)) {

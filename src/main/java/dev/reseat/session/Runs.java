@@ -67,7 +67,7 @@ public interface Runs {
 
     /// Makes some trials at once, before their plan changes anything.
     ///
-    /// @return empty if none was made, because an earlier one still waits at this cluster
+    /// @return empty if an earlier one still waits at this cluster; no results if the connection has ended
     Optional<List<TrialResult>> tryFirst(Connection on, ReloadPlan plan, List<Trial> trials);
 
     /// Tries the plan's new plugin versions on every node, without touching its mounts.

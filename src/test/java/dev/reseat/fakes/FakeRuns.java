@@ -58,6 +58,7 @@ public final class FakeRuns implements Runs {
     private volatile RehearsalResult trialResult = RehearsalResult.NONE;
     private final List<Trial> tried = new CopyOnWriteArrayList<>();
     private volatile boolean trialWaits;
+    private volatile boolean disconnected;
     private int nodesAsked;
     private volatile Ledger memory = Ledger.of();
     private volatile List<ReloadRun> past = List.of();
@@ -240,6 +241,9 @@ public final class FakeRuns implements Runs {
         if (trialWaits) {
             return Optional.empty();
         }
+        if (disconnected) {
+            return Optional.of(List.of());
+        }
         tried.addAll(trials);
         return Optional.of(trials.stream().map(this::result).toList());
     }
@@ -251,6 +255,12 @@ public final class FakeRuns implements Runs {
                         .filter(f -> !trial.onlyChecksFile() || f.blamesFile())
                         .toList();
         return new TrialResult(trial, findings, List.of(), List.of());
+    }
+
+    /// Ends the connection before the next trial.
+    public FakeRuns disconnected() {
+        disconnected = true;
+        return this;
     }
 
     /// Lets an earlier trial wait for its server, or not.

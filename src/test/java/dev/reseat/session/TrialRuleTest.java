@@ -244,6 +244,15 @@ class TrialRuleTest {
     }
 
     @Test
+    void aTrialThatADisconnectPreventsIsNoPass() {
+        Approval approval = Approval.of(move(cluster(BAO_2_7, Plans.OLD, OWN_FILE), Plans.NEW));
+
+        runs.disconnected();
+
+        assertEquals(Refusal.ENDED, apply(approval));
+    }
+
+    @Test
     void aCopyThatFailsNeedsItsOwnOverrideWhichPassesNoFaultOfTheFile() {
         ReloadPlan plan = move(single(cluster(BAO_2_7, Plans.OLD, OWN_FILE)), Plans.NEW);
         Approval healthy = Approval.of(plan).accepting(Set.of(Check.Code.REHEARSAL_UNCLEAR));
