@@ -35,7 +35,9 @@ import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.plugins.TemporaryName;
+import dev.reseat.vault.snapshot.NodeRole;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -158,6 +160,37 @@ class TrialRequestsTest {
         lastStandbyAnswers(REDIRECT, failed(words));
 
         assertEquals(fails, ask(hasOptions).getLast() instanceof WouldFail);
+    }
+
+    @Test
+    void aStandbyOutOfReachGetsNoCheckOfItsFileAndLeavesThePermissionOpen() {
+        copyGets(failedStart(ENDED));
+        List<Trial> check =
+                List.of(
+                        Trial.ofRunningFiles(
+                                new PluginChange(PluginType.SECRET, "docs", Plans.NEW, Plans.OLD)));
+        assertTrue(runner.run(plan, check).getFirst().permitted());
+
+        List<PlannedNode> nodes = new ArrayList<>(plan.nodes());
+        nodes.set(
+                2,
+                new PlannedNode(
+                        "bao-2", nodes.get(2).asked(), NodeRole.STANDBY, "it has no route"));
+        ReloadPlan blind =
+                new ReloadPlan(
+                        plan.id(),
+                        plan.origin(),
+                        plan.choice(),
+                        plan.mounts(),
+                        nodes,
+                        plan.steps(),
+                        List.of(),
+                        List.of(),
+                        List.of());
+        TrialResult result = runner.run(blind, check).getFirst();
+
+        assertFalse(result.permitted());
+        assertEquals(2, result.requests().size());
     }
 
     @Test
