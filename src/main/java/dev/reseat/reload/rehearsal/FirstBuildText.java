@@ -88,7 +88,7 @@ final class FirstBuildText {
                 (words, nodes) -> cures.add(others.once(words, cure(words, nodes, product)));
         if (!ofFile.isEmpty()) {
             ofFile.forEach(addCure);
-            cures.add("Check the other version’s file too, and rehearse again.");
+            cures.add("Check the other version’s file too, and try again.");
         }
         if (!ofProgram.isEmpty()) {
             // A healthy plugin can fail in each rehearsal, so no further one is advised.
