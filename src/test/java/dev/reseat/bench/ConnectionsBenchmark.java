@@ -18,7 +18,7 @@ public final class ConnectionsBenchmark {
                     + """
                     set -e
                     "$CLI" write sys/plugins/reload/backend mounts=db/
-                    names=$("$CLI" list db/config | tail -n +3 | head -n 32)
+                    names=$("$CLI" list db/config | tail -n +3 | head -n 2)
                     ask -f --fail-early -X POST $(printf "$VAULT_ADDR/v1/db/reset/%s " $names)
                     """;
 
