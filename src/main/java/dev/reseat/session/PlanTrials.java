@@ -55,13 +55,12 @@ final class PlanTrials {
                     found.add(TrialText.untried(trial, "you have accepted a failure"));
                 }
             } else if (trial.copy() == Trial.Copy.STARTS
-                    && approval.accepted().contains(Check.Code.REHEARSAL_UNCLEAR)) {
+                    && approval.accepted().contains(Check.Code.REHEARSAL_UNCLEAR)
+                    && TrialRule.mayCheckFiles(plan)) {
                 // Only a fault of the file could stop the plan, and a start may hang without its
                 // variables.
                 found.add(TrialText.notStarted(trial));
-                if (TrialRule.mayCheckFiles(plan)) {
-                    trials.add(trial.with(Trial.Copy.CHECKS_FILE));
-                }
+                trials.add(trial.with(Trial.Copy.CHECKS_FILE));
             } else {
                 trials.add(trial);
             }
@@ -80,7 +79,7 @@ final class PlanTrials {
             }
             results.forEach(result -> found.addAll(TrialText.checks(result, plan)));
         }
-        if (found.stream().noneMatch(Check::fails)) {
+        if (found.stream().noneMatch(c -> c.fails() && !approval.accepted().contains(c.code()))) {
             forget();
             return new Passed(TrialRule.adding(plan, found));
         }

@@ -30,6 +30,9 @@ public final class TrialText {
     private static final String UNCLEAR =
             " The trial lacks the plugin’s environment variables, and runs beside its old process. So a healthy build can fail it too.";
 
+    private static final String HIDDEN =
+            "An agent or proxy in between has hidden the server’s error. Connect without it to see the cause.";
+
     private TrialText() {}
 
     /// Names trials and their requests.
@@ -155,13 +158,20 @@ public final class TrialText {
         return checks;
     }
 
-    /// A standby starts the real entry, but a copy lacks its variables.
+    /// A standby starts the real entry, but a copy lacks its variables. The error that an agent hides can be a fault of the file.
     private static boolean unclear(Trial trial, String words) {
-        return trial.copy() == Trial.Copy.STARTS && !StartText.faultOfFile(words);
+        return trial.copy() == Trial.Copy.STARTS && !StartText.faultOfFile(words) && !hidden(words);
+    }
+
+    private static boolean hidden(String words) {
+        return words.contains(Answer.Lost.AGENT_GAVE_UP);
     }
 
     private static String cause(
             Trial trial, Finding failed, String words, List<String> nodes, ServerTraits traits) {
+        if (hidden(words)) {
+            return HIDDEN;
+        }
         Optional<PluginErrorGuide.Advice> advice =
                 PluginErrorGuide.explain(
                         words,

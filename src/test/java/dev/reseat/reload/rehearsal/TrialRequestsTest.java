@@ -380,7 +380,7 @@ class TrialRequestsTest {
                                 + Answer.Lost.AGENT_GAVE_UP
                                 + ")"));
 
-        assertTrue(checks(Trial.Copy.STARTS, false).getFirst().fails());
+        assertEquals(Check.Code.FAILS_ON_NODE, checks(Trial.Copy.STARTS, false).getFirst().code());
     }
 
     @Test
