@@ -462,10 +462,11 @@ public final class Session {
         return (again || shared.starts().outdated(draft, now)) && ask(draft, now).isPresent();
     }
 
-    /// Finds out without a temporary mount if a file still needs the `chmod` that a rehearsal has asked for. Blocks.
+    /// Finds out without a temporary mount if a file still needs the `chmod` that a rehearsal has asked for. That changes nothing, so
+    /// it needs no name. Blocks.
     public void askAboutPermissions(ReloadPlan plan) {
         if (!plan.says(Check.Code.FILE_CHECKED_FIRST)
-                || objectionToRehearsal(Approval.of(plan)).isPresent()) {
+                || objectionToChange(Approval.of(plan), false).isPresent()) {
             return;
         }
         List<PluginChange> denied =

@@ -22,7 +22,9 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.SecretValues;
+import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
+import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
 import dev.reseat.reload.rehearsal.Trial;
@@ -43,6 +45,7 @@ import dev.reseat.vault.snapshot.ExternalMounts.Reply;
 import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.traits.ServerTraits;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -63,6 +66,7 @@ class TrialRuleTest {
     private static final String SHARED_FILE = "docs";
 
     private final FakeRuns runs = FakeRuns.willing();
+    private final HandClock clock = new HandClock(Example.START);
 
     @SuppressWarnings("NullAway.Init")
     private Session session;
@@ -90,12 +94,11 @@ class TrialRuleTest {
     }
 
     private ReloadPlan move(ClusterSnapshot cluster, PluginBuild to) {
-        session =
-                Session.open(
-                        new FakeCluster(cluster).connection(Environment.LOCAL),
-                        runs,
-                        new HandClock(Example.START),
-                        (_, _) -> Optional.empty());
+        return move(new FakeCluster(cluster).connection(Environment.LOCAL), cluster, to);
+    }
+
+    private ReloadPlan move(Connection on, ClusterSnapshot cluster, PluginBuild to) {
+        session = Session.open(on, runs, clock, (_, _) -> Optional.empty());
         session.see(Assessment.of(cluster));
         ReloadScope scope =
                 cluster.traits().offersGlobal() ? ReloadScope.GLOBAL : ReloadScope.LOCAL;
@@ -268,6 +271,48 @@ class TrialRuleTest {
                         .map(Check::code)
                         .toList());
         assertInstanceOf(StartResult.Begun.class, apply(healthy));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "checksums did not match, false",
+        "failed to get the response, false",
+        "Unrecognized remote plugin message, true"
+    })
+    void behindAnAgentThatOverridePassesOnlyAnErrorThatClearsTheFile(String words, boolean sent) {
+        ClusterSnapshot cluster = single(cluster(BAO_2_7, Plans.OLD, OWN_FILE));
+        FakeCluster server = new FakeCluster(cluster);
+        server.putBehindAgent();
+        ReloadPlan plan =
+                move(
+                        Example.connection(
+                                server, "prod-eu", Environment.LOCAL, Example.address("bao-0")),
+                        cluster,
+                        Plans.NEW);
+        assertTrue(plan.says(Check.Code.AGENT_MAY_REPEAT));
+        runs.trying(Trials.of(plan, _ -> new WouldFail(words)));
+
+        StartResult result =
+                apply(Approval.of(plan).accepting(Set.of(Check.Code.REHEARSAL_UNCLEAR)));
+
+        assertEquals(sent, result instanceof StartResult.Begun);
+    }
+
+    @Test
+    void aChmodIsCheckedOnProductionAlsoLongAfterTheNameWasTyped() {
+        ClusterSnapshot cluster = cluster(BAO_2_7, Plans.OLD, OWN_FILE);
+        Connection on = new FakeCluster(cluster).connection(Environment.PRODUCTION);
+        ReloadPlan plan = move(on, cluster, Plans.NEW);
+        Optional<RehearsalResult.Cure> chmod =
+                Optional.of(new RehearsalResult.Cure("Run this.", true));
+        runs.rehearsing(Trials.of(plan, _ -> new CannotTell("it can’t begin", false, chmod)));
+        session.rehearse(Approval.of(plan).named(on.name()), _ -> {});
+        assertTrue(session.findings(plan).stream().anyMatch(Finding::needsChmod));
+
+        clock.pass(Duration.ofHours(1));
+        session.askAboutPermissions(plan);
+
+        assertFalse(session.findings(plan).stream().anyMatch(Finding::needsChmod));
     }
 
     @Test
