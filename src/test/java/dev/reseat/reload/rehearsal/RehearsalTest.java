@@ -932,7 +932,7 @@ class RehearsalTest {
 
         assertTrue(text.contains(cure), text);
         assertTrue(text.contains("Check every node for the same cause."), text);
-        assertEquals(liesInTheFile, text.contains("rehearse again"), text);
+        assertEquals(liesInTheFile, text.contains("and try again"), text);
         assertEquals(!liesInTheFile, text.contains("If v1.0.0 needs variables"), text);
     }
 
