@@ -382,15 +382,26 @@ public final class RaftCluster implements AutoCloseable {
         return health == 200 || health == 429;
     }
 
-    /// Makes the active node step down and returns its successor.
+    /// Makes the active node step down and returns its successor. If the handover fails, the same node can win the election.
     public ServerNode stepDown() {
         ServerNode before = active();
         List<ServerNode> others = nodes.stream().filter(node -> node != before).toList();
-        api(before).put("sys/step-down", Map.of()).ok();
-        return Await.value(
-                "another node than " + before.name() + " is active",
-                LIMIT,
-                () -> activeNow(others));
+        for (int attempt = 0; attempt < 3; attempt++) {
+            Instant led = leadsSince(before);
+            api(before).put("sys/step-down", Map.of()).ok();
+            ServerNode next =
+                    Await.value(
+                            "a node takes over from " + before.name(),
+                            LIMIT,
+                            () ->
+                                    before.api().health() == 200 && leadsSince(before).isAfter(led)
+                                            ? before
+                                            : activeNow(others));
+            if (next != before) {
+                return next;
+            }
+        }
+        throw new AssertionError(before.name() + " takes over again after each step-down");
     }
 
     /// Starts and unseals each node that needs it, and waits until they are a complete cluster.
