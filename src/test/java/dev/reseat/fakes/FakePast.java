@@ -54,6 +54,7 @@ public final class FakePast implements RunHistory {
                         Verdict.Detail.NONE,
                         "",
                         "",
+                        "",
                         ""));
         return this;
     }
@@ -78,7 +79,8 @@ public final class FakePast implements RunHistory {
                         Verdict.Detail.NONE,
                         ticket,
                         versions,
-                        scope));
+                        scope,
+                        ""));
         return this;
     }
 
@@ -104,7 +106,8 @@ public final class FakePast implements RunHistory {
                         "v0.9.1 → v0.9.2",
                         stored.plan().choice().target() instanceof ReloadTarget.CatalogEntry
                                 ? ""
-                                : "Global"));
+                                : "Global",
+                        ""));
         return this;
     }
 

@@ -125,6 +125,7 @@ public final class MemoryJournal implements Journal {
                                 Verdict.Detail.NONE,
                                 "",
                                 "",
+                                "",
                                 ""));
     }
 

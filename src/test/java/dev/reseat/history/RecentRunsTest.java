@@ -56,7 +56,8 @@ class RecentRunsTest {
                 Verdict.Detail.NONE,
                 Samples.plan().origin().note(),
                 "v0.9.1 → v0.9.2",
-                "Global");
+                "Global",
+                "hello");
     }
 
     @Test
@@ -149,6 +150,7 @@ class RecentRunsTest {
                             "",
                             "",
                             Verdict.Detail.NONE,
+                            "",
                             "",
                             "",
                             "");
