@@ -54,6 +54,11 @@ class DeferredTlsTest {
         return cluster.readRaftPosition(node.address());
     }
 
+    /// Counts what [#ask] has sent. A slow node is also asked for its health.
+    private static long questions(VaultDouble node) {
+        return node.requests().stream().filter(r -> r.getTarget().equals("/v1/sys/leader")).count();
+    }
+
     /// Asks a node with this certificate, which must get no request.
     private VaultFailure.Untrusted refused(TestCertificate certificate) throws IOException {
         try (VaultDouble entered = new VaultDouble(null);
@@ -81,8 +86,8 @@ class DeferredTlsTest {
             ask(cluster, two);
 
             assertEquals(1, reads.get());
-            assertEquals(1, one.requests().size());
-            assertEquals(1, two.requests().size());
+            assertEquals(1, questions(one));
+            assertEquals(1, questions(two));
         }
     }
 
