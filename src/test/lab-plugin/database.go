@@ -34,5 +34,5 @@ func (database) Type() (string, error) { return "lab", nil }
 func (database) Close() error { return nil }
 
 func serveDatabase() {
-	dbplugin.ServeMultiplex(func() (interface{}, error) { return database{}, nil })
+	dbplugin.ServeMultiplex(func() (any, error) { return database{}, nil })
 }

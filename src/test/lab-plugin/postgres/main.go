@@ -56,8 +56,10 @@ func (*postgres) Type() (string, error) { return "lab-postgres", nil }
 
 func (*postgres) Close() error { return nil }
 
-func (*postgres) PluginVersion() logical.PluginVersion { return logical.PluginVersion{Version: Version} }
+func (*postgres) PluginVersion() logical.PluginVersion {
+	return logical.PluginVersion{Version: Version}
+}
 
 func main() {
-	dbplugin.ServeMultiplex(func() (interface{}, error) { return &postgres{}, nil })
+	dbplugin.ServeMultiplex(func() (any, error) { return &postgres{}, nil })
 }
