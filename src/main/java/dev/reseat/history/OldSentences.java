@@ -94,7 +94,7 @@ final class OldSentences {
             // The events don't fit the plan. The code that folds them reports that.
             return List.of();
         }
-        return known;
+        return List.copyOf(known);
     }
 
     /// @param known in the order in which a verdict has them

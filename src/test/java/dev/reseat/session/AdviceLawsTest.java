@@ -162,33 +162,38 @@ class AdviceLawsTest {
 
         /// Adds what no day's story needs, and plans once more.
         private void checkPlansOfLargerSite() {
-            if (day.trouble == Trouble.CONNECTIONS) {
-                String[] names =
-                        IntStream.rangeClosed(0, KnownHarm.MOST_SESSIONS)
-                                .mapToObj(n -> "app-" + n)
-                                .toArray(String[]::new);
-                day.cluster.addConnections(names);
-                List<Connections.Config> all =
-                        Stream.of(names)
-                                .map(name -> new Connections.Config(LivingCluster.ENGINE, name))
-                                .toList();
-                checkOwnPlan(new Connections("pg", Plans.NEW.version(), all));
-            } else if (day.trouble == Trouble.USER_STOPS) {
-                day.cluster.addConnection("open", Plans.NEW);
-                day.cluster.with(
-                        LivingCluster.Program.MISSING, SeededDay.NODES.toArray(String[]::new));
-                day.cluster.addConnection("dead", Plans.NEW);
-                Session session = day.session();
-                session.read();
-                checkDefault(session, day.plan(List.of(LivingCluster.ENGINE), null), false);
-            } else if (day.trouble == Trouble.NONE) {
-                PluginBuild unused =
-                        day.cluster.versions().contains(Plans.NEW.version())
-                                ? Plans.OLD
-                                : Plans.NEW;
-                day.cluster.addChildMount(unused);
-                day.cluster.unregister(unused);
-                checkOwnPlan(new ReloadTarget.ActiveNode());
+            switch (day.trouble) {
+                case CONNECTIONS -> {
+                    String[] names =
+                            IntStream.rangeClosed(0, KnownHarm.MOST_SESSIONS)
+                                    .mapToObj(n -> "app-" + n)
+                                    .toArray(String[]::new);
+                    day.cluster.addConnections(names);
+                    List<Connections.Config> all =
+                            Stream.of(names)
+                                    .map(name -> new Connections.Config(LivingCluster.ENGINE, name))
+                                    .toList();
+                    checkOwnPlan(new Connections("pg", Plans.NEW.version(), all));
+                }
+                case USER_STOPS -> {
+                    day.cluster.addConnection("open", Plans.NEW);
+                    day.cluster.with(
+                            LivingCluster.Program.MISSING, SeededDay.NODES.toArray(String[]::new));
+                    day.cluster.addConnection("dead", Plans.NEW);
+                    Session session = day.session();
+                    session.read();
+                    checkDefault(session, day.plan(List.of(LivingCluster.ENGINE), null), false);
+                }
+                case NONE -> {
+                    PluginBuild unused =
+                            day.cluster.versions().contains(Plans.NEW.version())
+                                    ? Plans.OLD
+                                    : Plans.NEW;
+                    day.cluster.addChildMount(unused);
+                    day.cluster.unregister(unused);
+                    checkOwnPlan(new ReloadTarget.ActiveNode());
+                }
+                default -> {}
             }
         }
 

@@ -296,13 +296,14 @@ class SharedFileWalkTest {
             } else if (state.history() == History.MOVED) {
                 send(move(other(state.set()).version()));
             }
-            if (state.sequel() == Sequel.FILE_ARRIVES) {
-                cluster.putFile(NEW);
-            } else if (state.sequel() == Sequel.FILE_RETURNS) {
-                cluster.putFile(OLD);
-            } else if (state.sequel() == Sequel.IMAGE_RETURNS) {
-                cluster.putFile(OLD);
-                SeededDay.NODES.forEach(cluster::bringBack);
+            switch (state.sequel()) {
+                case FILE_ARRIVES -> cluster.putFile(NEW);
+                case FILE_RETURNS -> cluster.putFile(OLD);
+                case IMAGE_RETURNS -> {
+                    cluster.putFile(OLD);
+                    SeededDay.NODES.forEach(cluster::bringBack);
+                }
+                default -> {}
             }
         }
 

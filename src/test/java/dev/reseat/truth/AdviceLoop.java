@@ -402,7 +402,7 @@ final class AdviceLoop {
                         }
                     });
         }
-        return wrong;
+        return List.copyOf(wrong);
     }
 
     /// Returns the version that a mount starts next. Empty if there is no such mount.

@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -375,7 +376,7 @@ final class Player {
                         }
                     }
                 });
-        return failures;
+        return Collections.unmodifiableMap(failures);
     }
 
     private int arrived(Map<ServerNode, Long> audited) {

@@ -50,6 +50,6 @@ final class Tally {
                 lines.add("  %d: %s, seeds %s".formatted(seeds.size(), limit.label(), seeds));
             }
         }
-        return lines;
+        return List.copyOf(lines);
     }
 }

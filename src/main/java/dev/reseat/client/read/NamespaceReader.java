@@ -122,6 +122,6 @@ public record NamespaceReader(ReadClient client, NodeAddress at, int most) {
             // The earlier denial is more useful to the user.
             return List.of();
         }
-        return children;
+        return List.copyOf(children);
     }
 }

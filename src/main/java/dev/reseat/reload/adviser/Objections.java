@@ -266,7 +266,7 @@ final class Objections {
                 cure.addAll(manualSteps.restartDownStandbys(down));
             }
         }
-        return cure;
+        return List.copyOf(cure);
     }
 
     /// Returns true if another plugin name needs the file, and the cure is a move that is proposed already.

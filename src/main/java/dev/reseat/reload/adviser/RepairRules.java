@@ -191,7 +191,7 @@ final class RepairRules {
                 steps.addAll(s.following(List.of(NextStep.healGlobally(List.copyOf(down)))));
             }
         }
-        return steps;
+        return List.copyOf(steps);
     }
 
     /// Only a global reload brings reports, and reaches the standbys that a failed request has missed.

@@ -62,7 +62,7 @@ public record FailedReplacement(
                                 failures > 1 || lostItsFile(series, change.to())));
             }
         });
-        return found;
+        return List.copyOf(found);
     }
 
     /// The plan still tells that the file was shared if the user has removed the new version since.

@@ -61,7 +61,7 @@ public final class RestoredFiles {
                 found.add(mount);
             }
         }
-        return found;
+        return List.copyOf(found);
     }
 
     /// Returns true if the old build had lost both its process and its file. A wrong sum alone can mean that the new file is still

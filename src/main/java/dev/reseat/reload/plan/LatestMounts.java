@@ -68,7 +68,7 @@ public final class LatestMounts {
             Check.Level level = readHere(snapshot, type) ? Check.Level.NOTE : Check.Level.WARNING;
             checks.add(new Check(level, Code.FOLLOWS_LATEST, text));
         }
-        return checks;
+        return List.copyOf(checks);
     }
 
     private static boolean readHere(ClusterSnapshot snapshot, PluginType type) {
@@ -93,7 +93,7 @@ public final class LatestMounts {
         if (!first) {
             unread.addAll(snapshot.unreadElsewhere(type));
         }
-        return unread;
+        return List.copyOf(unread);
     }
 
     /// Warns of mounts that a plan sets to a fixed version.

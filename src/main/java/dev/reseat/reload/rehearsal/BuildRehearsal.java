@@ -19,6 +19,7 @@ import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginProgram;
 import dev.reseat.vault.snapshot.NodeRole;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -211,7 +212,7 @@ final class BuildRehearsal {
                 if (!(removal instanceof Answer.Done)) {
                     objections.put(
                             standby, new Answer.Lost("it may have kept the temporary mount"));
-                    return objections;
+                    return Collections.unmodifiableMap(objections);
                 }
                 startedFirst.add(standby);
             } else if (requests.madeBy(answer)) {
@@ -223,7 +224,7 @@ final class BuildRehearsal {
             }
         }
         if (!objections.isEmpty()) {
-            return objections;
+            return Collections.unmodifiableMap(objections);
         }
         Answer mounted = requests.mount();
         return mounted instanceof Answer.Done ? Map.of() : Map.of(active, mounted);

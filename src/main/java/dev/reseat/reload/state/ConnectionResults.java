@@ -148,7 +148,7 @@ public record ConnectionResults(
                 .filter(c ->
                         silent.contains(c.config()) || c.failed() || (!c.builtin() && c.changes()))
                 .forEach(found::add);
-        return found;
+        return List.copyOf(found);
     }
 
     /// The engines that a request may have reloaded.

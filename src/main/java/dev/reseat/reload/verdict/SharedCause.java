@@ -67,7 +67,7 @@ public final class SharedCause {
         if (!doubted.isEmpty()) {
             sentences.add(FailedReloads.doubt(doubted));
         }
-        return sentences;
+        return List.copyOf(sentences);
     }
 
     /// Returns the sentences for a run whose verdict has such a remark, which spares most runs the search.

@@ -33,6 +33,7 @@ import dev.reseat.vault.snapshot.MountState;
 import dev.reseat.vault.snapshot.Node;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -205,7 +206,7 @@ public record RunView(
         found.removeAll(keys(damage));
         List<String> gone = new RunFailures(run(), damage).goneSince(now.snapshot());
         keys(damage).stream().filter(key -> gone.contains(key.node())).forEach(found::add);
-        return found;
+        return Collections.unmodifiableSet(found);
     }
 
     /// Creates the view of a run that was read from disk.

@@ -99,7 +99,7 @@ public record Mount(
         }
         SortedMap<String, String> options = new TreeMap<>(settings.options());
         options.put("version", "1");
-        return options;
+        return Collections.unmodifiableSortedMap(options);
     }
 
     /// Returns true if the server never reloads it: `sys/`, `identity/`, `cubbyhole/`, `auth/token/` and their counterparts

@@ -149,7 +149,7 @@ public record ClusterSnapshot(
         }
         places.addAll(others.unread(type));
         places.addAll(others.unlisted());
-        return places;
+        return List.copyOf(places);
     }
 
     /// Finds the mounts of all namespaces that may run a row, although the server doesn't name their plugin.

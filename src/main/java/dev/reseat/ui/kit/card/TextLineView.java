@@ -92,7 +92,7 @@ final class TextLineView extends HBox {
         if (!line.beside().isEmpty()) {
             content.add(beside);
         }
-        return content;
+        return List.copyOf(content);
     }
 
     /// Lets links follow the words, which a label can't do.

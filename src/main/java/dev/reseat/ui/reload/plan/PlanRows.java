@@ -63,7 +63,7 @@ final class PlanRows {
             below.getOrDefault(m.path(), List.of())
                     .forEach(c -> rows.add(link.apply(row(c, null), m.path())));
         }
-        return rows;
+        return List.copyOf(rows);
     }
 
     private static Item row(PlannedMount mount) {
