@@ -17,8 +17,7 @@
     <properties>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2027-01-01T00:00:00Z</project.build.outputTimestamp>
-        <!-- packaging/check-windows.sh has only Java 24 -->
-        <maven.compiler.release>24</maven.compiler.release>
+        <maven.compiler.release>25</maven.compiler.release>
 
         <!-- libraries of the program -->
         <javafx.version>26.0.2</javafx.version>
@@ -60,7 +59,7 @@
         <truth.args>2.7.2 1 20</truth.args>
 
         <!-- Maven plugins -->
-        <toolchains.plugin.version>3.3.0</toolchains.plugin.version>
+        <enforcer.plugin.version>3.8.0</enforcer.plugin.version>
         <compiler.plugin.version>3.16.0</compiler.plugin.version>
         <resources.plugin.version>3.5.0</resources.plugin.version>
         <surefire.plugin.version>3.6.1</surefire.plugin.version>
@@ -232,25 +231,30 @@
             </resource>
         </resources>
         <plugins>
-            <!-- Maven may run on JDK 17. All plugins below use the JDK 25 that this one finds. -->
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-toolchains-plugin</artifactId>
-                <version>${toolchains.plugin.version}</version>
+                <artifactId>maven-enforcer-plugin</artifactId>
+                <version>${enforcer.plugin.version}</version>
                 <executions>
-                    <!-- Maven shows this id if it finds no JDK 25 -->
                     <execution>
-                        <id>Reseat needs a JDK 25: install one and run this again</id>
+                        <id>tools</id>
                         <goals>
-                            <goal>select-jdk-toolchain</goal>
+                            <goal>enforce</goal>
                         </goals>
+                        <configuration>
+                            <rules>
+                                <requireJavaVersion>
+                                    <version>[25,26)</version>
+                                    <message>Reseat needs a JDK 25, but Maven runs on Java ${java.version}. Set JAVA_HOME to a JDK 25.</message>
+                                </requireJavaVersion>
+                                <requireMavenVersion>
+                                    <version>[3.10,)</version>
+                                    <message>Reseat needs Maven 3.10 or newer, but this is ${maven.version}. Get it from https://maven.apache.org.</message>
+                                </requireMavenVersion>
+                            </rules>
+                        </configuration>
                     </execution>
                 </executions>
-                <configuration>
-                    <version>[25,26)</version>
-                    <!-- also if Maven runs on JDK 25, because exec:exec would otherwise start the java of the PATH -->
-                    <useJdk>Never</useJdk>
-                </configuration>
             </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
@@ -263,6 +267,7 @@
                 <version>${compiler.plugin.version}</version>
                 <configuration>
                     <fork>true</fork>
+                    <executable>${java.home}/bin/javac</executable>
                     <showWarnings>true</showWarnings>
                     <compilerArgs>
                         <arg>-Xlint:all,-processing,-requires-automatic,-requires-transitive-automatic,-exports</arg>
@@ -405,7 +410,7 @@
                 <artifactId>maven-jar-plugin</artifactId>
                 <version>${jar.plugin.version}</version>
                 <executions>
-                    <!-- disabled, because on JDK 17 it can't read a module of JDK 25; packaging/image.sh creates the jar -->
+                    <!-- disabled, because packaging/image.sh creates the jar -->
                     <execution>
                         <id>default-jar</id>
                         <phase>none</phase>
@@ -438,7 +443,7 @@
                 <artifactId>exec-maven-plugin</artifactId>
                 <version>${exec.plugin.version}</version>
                 <configuration>
-                    <executable>java</executable>
+                    <executable>${java.home}/bin/java</executable>
                     <arguments>
                         <argument>--enable-native-access=javafx.graphics,org.xerial.sqlitejdbc,com.sun.jna,dev.reseat</argument>
                         <!-- as in packaging/java.args -->
@@ -540,47 +545,33 @@
                     </execution>
                 </executions>
             </plugin>
+            <plugin>
+                <groupId>com.diffplug.spotless</groupId>
+                <artifactId>spotless-maven-plugin</artifactId>
+                <version>${spotless.plugin.version}</version>
+                <executions>
+                    <!-- the first phase that mvn test doesn't reach; the long tests come later -->
+                    <execution>
+                        <id>format</id>
+                        <phase>prepare-package</phase>
+                        <goals>
+                            <goal>check</goal>
+                        </goals>
+                    </execution>
+                </executions>
+                <configuration>
+                    <java>
+                        <googleJavaFormat>
+                            <version>${googlejavaformat.version}</version>
+                            <style>AOSP</style>
+                            <reflowLongStrings>false</reflowLongStrings>
+                            <formatJavadoc>false</formatJavadoc>
+                        </googleJavaFormat>
+                        <trimTrailingWhitespace />
+                        <endWithNewline />
+                    </java>
+                </configuration>
+            </plugin>
         </plugins>
     </build>
-
-    <profiles>
-        <!-- The formatter runs in Maven's own JVM and needs JDK 25: JAVA_HOME=<a JDK 25> mvn spotless:apply -->
-        <profile>
-            <id>format</id>
-            <activation>
-                <jdk>[25,)</jdk>
-            </activation>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>com.diffplug.spotless</groupId>
-                        <artifactId>spotless-maven-plugin</artifactId>
-                        <version>${spotless.plugin.version}</version>
-                        <executions>
-                            <!-- the first phase that mvn test doesn't reach; the long tests come later -->
-                            <execution>
-                                <id>format</id>
-                                <phase>prepare-package</phase>
-                                <goals>
-                                    <goal>check</goal>
-                                </goals>
-                            </execution>
-                        </executions>
-                        <configuration>
-                            <java>
-                                <googleJavaFormat>
-                                    <version>${googlejavaformat.version}</version>
-                                    <style>AOSP</style>
-                                    <reflowLongStrings>false</reflowLongStrings>
-                                    <formatJavadoc>false</formatJavadoc>
-                                </googleJavaFormat>
-                                <trimTrailingWhitespace />
-                                <endWithNewline />
-                            </java>
-                        </configuration>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-    </profiles>
 </project>

@@ -46,10 +46,8 @@ fi
 # the runner's tools: its version of Maven, a JDK, and a uname that answers as Git's bash does
 tools=$work/tools
 rm -rf "$tools"
-mkdir -p "$tools/bin" "$tools/maven"
-mvn -B dependency:copy -Dartifact=org.apache.maven:apache-maven:3.9.16:tar.gz:bin -DoutputDirectory="$tools" > "$work/download.log" 2>&1 \
-    || fail "the download of Maven, see $work/download.log"
-tar -xzf "$tools"/apache-maven-*.tar.gz -C "$tools/maven" --strip-components 1
+mkdir -p "$tools/bin"
+packaging/maven.sh "$tools/maven" > "$work/download.log" 2>&1 || fail "the download of Maven, see $work/download.log"
 for settings in "$(mvn -B -v | sed -n 's/^.*Maven home: //p')/conf/settings.xml" ~/.m2/settings.xml; do
     [ ! -e "$settings" ] || cp "$settings" "$tools/maven/conf/"
 done
@@ -61,6 +59,9 @@ mkdir -p "$checkout"
 find "$checkout" -mindepth 1 -maxdepth 1 ! -name target -exec rm -rf {} +
 git ls-files -z --cached --others --exclude-standard | tar -c --null --ignore-failed-read -T - | tar -x -C "$checkout"
 
+# Java 24 can't load AtlantaFX from 3 on. Reseat takes only its stylesheets.
+sed -i 's/<atlantafx.version>[^<]*/<atlantafx.version>2.1.0/' "$checkout/pom.xml"
+
 # Maven under Wine has no network, so the same one downloads here first
 download() { (cd "$checkout" && "$tools/maven/bin/mvn" -B "$@") > "$work/download.log" 2>&1 || fail "see $work/download.log"; }
 property() { sed -n "s,.*<$1>\(.*\)</$1>.*,\1,p" pom.xml; }
@@ -68,8 +69,8 @@ download -Djavafx.platform=win -Dmaven.main.skip -Dmaven.test.skip test dependen
 download dependency:get -Dartifact="org.apache.maven.surefire:surefire-junit-platform:$(property surefire.plugin.version)"
 download dependency:get -Dartifact="org.junit.platform:junit-platform-launcher:$(property junit.version | sed s/^5/1/)"
 
-# The copy differs only in this. Its Java is 24, which can't write the start caches.
-sed -i 's/\[25,26)/[24,25)/' "$checkout/pom.xml"
+# The copy also differs in this. Its Java is 24, which can't write the start caches.
+sed -i 's/\[25,26)/[24,25)/; s/release>25</release>24</' "$checkout/pom.xml"
 sed -i 's/version "25/version "24/' "$checkout/packaging/java-25.sh"
 sed -i '/^-XX:-AOT/d' "$checkout/packaging/java.args"
 echo '#!/bin/sh' > "$checkout/packaging/train.sh"

@@ -3,6 +3,7 @@
 # Needs Maven and a JDK 25; on Windows, Git's bash.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+. packaging/java-25.sh
 
 # relative paths, which Git's bash needn't translate for Windows
 jars=target/image-jars
@@ -12,7 +13,6 @@ rm -rf "$jars" "$image" "$work"
 mvn -q -B -DskipTests process-classes dependency:copy-dependencies \
     -DincludeScope=runtime -DexcludeArtifactIds=annotations -DoutputDirectory="$jars" \
     org.cyclonedx:cyclonedx-maven-plugin:makeBom
-. packaging/java-25.sh
 . packaging/platform.sh
 . packaging/epoch.sh
 mkdir -p "$work"

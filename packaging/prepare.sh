@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Fails if GitHub builds a tag that isn't the version in pom.xml. On Linux, installs the missing tools.
-# GitHub's runners for macOS and Windows have all that the scripts need: Maven, and WiX 3 on Windows.
+# GitHub's runners for macOS and Windows need only maven.sh. Those for Windows have WiX 3.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . packaging/platform.sh

@@ -20,10 +20,11 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - run: packaging/maven.sh target/maven
       - if: matrix.part == 'verify'
         uses: actions/setup-go@v7
         with:
-          go-version: stable
+          go-version-file: src/test/lab-plugin/go.mod
           cache: false
       # Brings HashiCorp Vault for the tests.
       - if: matrix.part == 'verify'

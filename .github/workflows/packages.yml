@@ -31,6 +31,7 @@ jobs:
           # the packages contain this Java, and the runner's own can be months old
           check-latest: true
           cache: maven
+      - run: packaging/maven.sh target/maven
       - run: packaging/prepare.sh
       # ci.yml runs them on Linux
       - if: runner.os != 'Linux'
@@ -63,6 +64,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - run: packaging/maven.sh target/maven
       - run: packaging/test.sh layout
       - uses: actions/upload-artifact@v7
         with:
