@@ -21,11 +21,11 @@
 
         <!-- libraries of the program -->
         <javafx.version>26.0.2</javafx.version>
-        <atlantafx.version>2.1.0</atlantafx.version>
-        <controlsfx.version>11.2.6</controlsfx.version>
+        <atlantafx.version>3.0.0</atlantafx.version>
+        <controlsfx.version>11.2.7</controlsfx.version>
         <okhttp.version>5.5.1</okhttp.version>
         <jackson.version>3.3.1</jackson.version>
-        <sqlite.version>3.54.1.0</sqlite.version>
+        <sqlite.version>3.55.0.0</sqlite.version>
         <keychain.version>1.0.3</keychain.version>
         <jna.version>5.19.1</jna.version>
         <picocli.version>4.7.7</picocli.version>
@@ -38,8 +38,8 @@
         <testfx.version>4.0.18</testfx.version>
         <archunit.version>1.5.1</archunit.version>
         <unboundid.version>7.0.7</unboundid.version>
-        <commonmark.version>0.29.0</commonmark.version>
-        <errorprone.version>2.52.0</errorprone.version>
+        <commonmark.version>0.33.0</commonmark.version>
+        <errorprone.version>2.54.0</errorprone.version>
         <nullaway.version>0.14.4</nullaway.version>
 
         <!-- A test run is too short for the optimizing compiler and for a heap that grows. Only Linux has huge pages. -->
@@ -62,12 +62,12 @@
         <enforcer.plugin.version>3.8.0</enforcer.plugin.version>
         <compiler.plugin.version>3.16.0</compiler.plugin.version>
         <resources.plugin.version>3.5.0</resources.plugin.version>
-        <surefire.plugin.version>3.6.1</surefire.plugin.version>
+        <surefire.plugin.version>3.7.0</surefire.plugin.version>
         <jar.plugin.version>3.5.1</jar.plugin.version>
-        <exec.plugin.version>3.6.4</exec.plugin.version>
+        <exec.plugin.version>3.8.1</exec.plugin.version>
         <dependency.plugin.version>3.11.0</dependency.plugin.version>
         <cyclonedx.plugin.version>2.9.3</cyclonedx.plugin.version>
-        <spotless.plugin.version>3.11.0</spotless.plugin.version>
+        <spotless.plugin.version>3.12.0</spotless.plugin.version>
         <googlejavaformat.version>2.0.0</googlejavaformat.version>
     </properties>
 
