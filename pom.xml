@@ -59,7 +59,8 @@
         <truth.args>2.7.2 1 20</truth.args>
 
         <!-- Maven plugins -->
-        <enforcer.plugin.version>3.8.0</enforcer.plugin.version>
+        <!-- the last one that runs on Debian's Maven 3.8, and so can tell that it is too old -->
+        <enforcer.plugin.version>3.7.0</enforcer.plugin.version>
         <compiler.plugin.version>3.16.0</compiler.plugin.version>
         <resources.plugin.version>3.5.0</resources.plugin.version>
         <surefire.plugin.version>3.7.0</surefire.plugin.version>
