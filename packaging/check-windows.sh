@@ -65,7 +65,8 @@ sed -i 's/<atlantafx.version>[^<]*/<atlantafx.version>2.1.0/' "$checkout/pom.xml
 # Maven under Wine has no network, so the same one downloads here first
 download() { (cd "$checkout" && "$tools/maven/bin/mvn" -B "$@") > "$work/download.log" 2>&1 || fail "see $work/download.log"; }
 property() { sed -n "s,.*<$1>\(.*\)</$1>.*,\1,p" pom.xml; }
-download -Djavafx.platform=win -Dmaven.main.skip -Dmaven.test.skip test dependency:resolve cyclonedx:makeBom
+download -Dmaven.main.skip -Dmaven.test.skip test dependency:resolve cyclonedx:makeBom
+for part in base graphics controls; do download dependency:get -Dartifact="org.openjfx:javafx-$part:$(property javafx.version):jar:win"; done
 download dependency:get -Dartifact="org.apache.maven.surefire:surefire-junit-platform:$(property surefire.plugin.version)"
 download dependency:get -Dartifact="org.junit.platform:junit-platform-launcher:$(property junit.version | sed s/^5/1/)"
 
