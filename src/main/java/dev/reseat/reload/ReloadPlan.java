@@ -318,8 +318,21 @@ public record ReloadPlan(
 
     /// Returns true if a standby that can't start one of its plugins restarts all others too.
     public boolean mayRestartStandbys() {
-        return traits().hazards().failureRestartsNode()
-                && (everywhere() || traits().hazards().localSpreads());
+        return spreads() || (everywhere() && traits().hazards().failureRestartsNode());
+    }
+
+    /// Returns true if its requests restart plugins on standbys that they don't go to, whatever their scope.
+    public boolean spreads() {
+        return spreads(traits(), mounts, steps);
+    }
+
+    /// The same for the parts of a plan that isn't made yet.
+    public static boolean spreads(
+            ServerTraits traits, List<PlannedMount> mounts, List<Step> steps) {
+        return traits.hazards().localSpreads()
+                || (traits.changeRestartsStandbys()
+                        && (mounts.stream().anyMatch(PlannedMount::changes)
+                                || steps.stream().anyMatch(Step.SetVersion.class::isInstance)));
     }
 
     /// Returns true if two plans have the same requests and messages. Ignores their IDs and when they were made.
@@ -381,7 +394,7 @@ public record ReloadPlan(
     /// Returns true if its requests restart plugins on all nodes, whether the user asked for that or not.
     public boolean reachesAll() {
         return traits().othersRunPlugins()
-                && (traits().hazards().localSpreads()
+                && (spreads()
                         || walksAllNodes()
                         || (choice.scope() == ReloadScope.GLOBAL && traits().offersGlobal()));
     }

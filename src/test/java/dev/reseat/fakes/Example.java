@@ -52,6 +52,7 @@ public final class Example {
 
     public static final ServerTraits BAO_2_4 = traits(Product.OPENBAO, "2.4.4");
     public static final ServerTraits BAO_2_6 = traits(Product.OPENBAO, "2.6.1");
+    public static final ServerTraits BAO_2_6_6 = traits(Product.OPENBAO, "2.6.6");
     public static final ServerTraits BAO_2_7_1 = traits(Product.OPENBAO, "2.7.1");
     public static final ServerTraits BAO_2_7 = traits(Product.OPENBAO, "2.7.2");
     public static final ServerTraits VAULT_1_9 = traits(Product.VAULT_COMMUNITY, "1.9.10");

@@ -498,7 +498,7 @@ public final class LivingCluster extends PartialCluster {
                     .forEach(node -> missed.put(node + mount, setTo(node, mount)));
         }
         set.put(mount, version);
-        if (traits.tuneRestartsStandbys() && shared.inUse()) {
+        if (traits.changeRestartsStandbys() && shared.inUse()) {
             NODES.stream().filter(node -> !node.equals(active)).forEach(this::startAll);
         }
     }

@@ -85,7 +85,7 @@ final class PredictionRules {
         boolean standby = !node.equals(played.active());
         boolean touched = played.run().steps().stream().anyMatch(StepState::touched);
         boolean failed = hazards.failureRestartsNode() && played.global() && failedAt(node);
-        return standby && touched && (hazards.localSpreads() || failed);
+        return standby && touched && (plan.spreads() || failed);
     }
 
     /// Whether a reload failed at a node: something is dead or uninitialised there, or can't start.

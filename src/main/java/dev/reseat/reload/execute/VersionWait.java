@@ -35,7 +35,7 @@ record VersionWait(Cluster cluster, ReloadPlan plan, RunClock clock, Executor th
         Duration begun = clock.elapsed();
         // The change also reaches nodes that aren't asked.
         boolean blind =
-                plan.traits().hazards().localSpreads()
+                plan.spreads()
                         || step.nodes().stream()
                                 .anyMatch(n -> plan.nodes().get(n).unseen() != null);
         if (justSet && blind) {

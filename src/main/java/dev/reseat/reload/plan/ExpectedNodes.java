@@ -223,10 +223,8 @@ public final class ExpectedNodes {
     }
 
     /// Returns why a cluster-wide reload may reach nodes that have no column, as a clause. Empty if all nodes are known.
-    static String unlisted(ClusterSnapshot snapshot, ReloadScope scope) {
-        ServerTraits traits = snapshot.traits();
-        if ((scope == ReloadScope.LOCAL && !traits.hazards().localSpreads())
-                || !traits.othersRunPlugins()) {
+    static String unlisted(ClusterSnapshot snapshot) {
+        if (!snapshot.traits().othersRunPlugins()) {
             return "";
         }
         return switch (snapshot.nodes()) {

@@ -232,17 +232,16 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
         }
         if (!plan.traits().othersRunPlugins()) {
             new StandbyFiles(snapshot, found).forReload(plan);
-        } else if (plan.traits().hazards().localSpreads() && plan.choice().version() != null) {
+        } else if (plan.spreads() && plan.choice().version() != null) {
             found.warn(
                     RiskKind.HITS_OTHERS,
                     Code.SETTING_SPREADS,
                     "On this version, setting a plugin version already starts it on the standbys, which may"
                             + " restart all their plugins.");
-        } else if (plan.traits().hazards().localSpreads()) {
+        } else if (plan.spreads()) {
             found.note(
                     Code.RELOAD_SPREADS,
-                    "Only one node gets the request, but on this version the standbys reload too, or restart"
-                            + " all their plugins.");
+                    "On this version, the standbys reload with the active node, or restart all their plugins.");
         } else if (plan.choice().scope() == ReloadScope.LOCAL && leavesNodesOut()) {
             String kept =
                     plan.choice().nodeByNode()

@@ -8,6 +8,7 @@ import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RunId;
 import dev.reseat.reload.StartEvidence;
@@ -151,6 +152,9 @@ public final class Planner {
                         nodes,
                         snapshot.namespace());
 
+        boolean reachesOthers =
+                choice.scope() == ReloadScope.GLOBAL
+                        || ReloadPlan.spreads(traits, mounts, cut.steps());
         ReloadPlan bare =
                 new ReloadPlan(
                         RunId.fresh(),
@@ -161,7 +165,7 @@ public final class Planner {
                                 snapshot.clusterName(),
                                 snapshot.namespace(),
                                 traits,
-                                ExpectedNodes.unlisted(snapshot, choice.scope()),
+                                reachesOthers ? ExpectedNodes.unlisted(snapshot) : "",
                                 snapshot.token().known().map(TokenFacts::displayName).orElse(""),
                                 "",
                                 connection.tunnel() instanceof Tunnel.Kubernetes pods ? pods : null,

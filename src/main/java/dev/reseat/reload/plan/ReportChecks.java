@@ -80,7 +80,7 @@ record ReportChecks(ClusterSnapshot snapshot, List<PlannedNode> nodes) {
     }
 
     private Optional<String> whyUncounted() {
-        String unlisted = ExpectedNodes.unlisted(snapshot, ReloadScope.GLOBAL);
+        String unlisted = ExpectedNodes.unlisted(snapshot);
         if (!unlisted.isEmpty()) {
             return Optional.of("the list of nodes is incomplete (" + unlisted + ")");
         }

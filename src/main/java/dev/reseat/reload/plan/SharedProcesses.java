@@ -97,7 +97,7 @@ public final class SharedProcesses {
                         .active()
                         .map(Node::asked)
                         .orElse(plan.nodes().getFirst().asked());
-        boolean everyNode = plan.everywhere() || plan.traits().hazards().localSpreads();
+        boolean everyNode = plan.everywhere() || plan.spreads();
         Set<NodeAddress> asked = plan.steps().stream().map(Step::asked).collect(toSet());
         Namespace here = plan.origin().namespace();
         List<Row> rows = new ArrayList<>();

@@ -130,9 +130,10 @@ public record ServerTraits(
         return TraitsTable.takesLatest(product, version);
     }
 
-    /// Returns true if standbys restart their core after a tune that works, so that such a restart is no sign of a failure.
-    public boolean tuneRestartsStandbys() {
-        return TraitsTable.tuneRestartsStandbys(product, version);
+    /// Returns true if standbys start a mount's other version or build at once, unasked (OpenBao 2.6.3 to 2.7.1). They restart their core
+    /// then even if it works, so such a restart is no sign of a failure.
+    public boolean changeRestartsStandbys() {
+        return standbyLearnsTune && globalScope == GlobalScope.IGNORED;
     }
 
     /// Returns true if the image of a `plugin` block can have a tag, and names its program itself.
@@ -157,7 +158,7 @@ public record ServerTraits(
     public boolean rehearsable() {
         return switch (standbys) {
             case RUN_NO_PLUGINS -> true;
-            case ANSWER_FOR_THEMSELVES -> standbyLearnsTune && !hazards.localSpreads();
+            case ANSWER_FOR_THEMSELVES -> standbyLearnsTune && !changeRestartsStandbys();
             case SHOW_REPLICATED_STATE -> false;
         };
     }

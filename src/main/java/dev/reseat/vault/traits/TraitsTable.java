@@ -66,14 +66,6 @@ public final class TraitsTable {
         return product == Product.OPENBAO && (version.hidden() || version.atLeast(2, 7, 0));
     }
 
-    /// Observed with OpenBao 2.7.1.
-    static boolean tuneRestartsStandbys(Product product, ServerVersion version) {
-        return product == Product.OPENBAO
-                && !version.hidden()
-                && version.atLeast(2, 7, 0)
-                && !version.atLeast(2, 7, 2);
-    }
-
     /// Observed with OpenBao 2.6.2 and 2.7.2. A hidden version gets the block that all versions accept.
     static boolean takesFullImages(Product product, ServerVersion version) {
         return product == Product.OPENBAO && !version.hidden() && version.atLeast(2, 7, 0);
@@ -111,7 +103,7 @@ public final class TraitsTable {
                 new Hazards(false, false, revivedCannotSave, false));
     }
 
-    /// Recorded with 2.4.4, 2.5.5, 2.6.1, 2.7.2 and 2.7.4. Observed without a recording: 2.0.3, 2.2.2, and one node of 2.7.1. The rest
+    /// Recorded with 2.4.4, 2.5.5, 2.6.1, 2.7.2 and 2.7.4. Observed without a recording: 2.0.3, 2.2.2, 2.6.6 and 2.7.1. The rest
     /// is from the source code.
     ///
     /// @param like the version whose behavior is expected
@@ -125,8 +117,8 @@ public final class TraitsTable {
                 known,
                 from272 ? GlobalScope.EVERY_NODE : GlobalScope.IGNORED,
                 from25 ? Standbys.ANSWER_FOR_THEMSELVES : Standbys.RUN_NO_PLUGINS,
-                // Standbys of 2.5 and 2.6 never do (recorded as "upgrade-3-tuned-mount-standby").
-                /* standbyLearnsTune= */ from27,
+                // Older standbys never do (recorded as "upgrade-3-tuned-mount-standby").
+                /* standbyLearnsTune= */ like.atLeast(2, 6, 3),
                 from272 ? AfterFailure.STAYS_DEAD : AfterFailure.HEALS,
                 like.atLeast(2, 6, 0) ? ByName.STOPS_STRICT : ByName.STOPS_SILENT,
                 /* pins= */ false,

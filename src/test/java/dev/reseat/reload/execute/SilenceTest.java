@@ -364,6 +364,17 @@ class SilenceTest {
     }
 
     @Test
+    void aStandbyThatCannotStartTheSetVersionStopsTheMove() throws Exception {
+        LivingCluster spreads = new LivingCluster(Example.BAO_2_6_6, 8, clock);
+        // It restarts its core.
+        spreads.with(Program.MISSING, "bao-2").after(1, () -> spreads.bringBack("bao-2"));
+        ReloadRun run = move(spreads);
+        assertEquals(List.of("set docs-0/"), spreads.requests());
+        assertEquals(1, Damage.of(run).at("bao-2"));
+        assertFalse(verdict(run).confirmed());
+    }
+
+    @Test
     void aNewLeaderOutsideThePlanHasToAnswer() throws Exception {
         LivingCluster one = new LivingCluster(Example.BAO_2_6, 1, clock);
         ReloadRun run =

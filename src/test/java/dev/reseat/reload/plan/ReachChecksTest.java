@@ -2,6 +2,7 @@ package dev.reseat.reload.plan;
 
 import static dev.reseat.fakes.Example.BAO_2_4;
 import static dev.reseat.fakes.Example.BAO_2_6;
+import static dev.reseat.fakes.Example.BAO_2_6_6;
 import static dev.reseat.fakes.Example.BAO_2_7;
 import static dev.reseat.fakes.Example.BAO_2_7_1;
 import static dev.reseat.fakes.Example.ENTERPRISE;
@@ -38,6 +39,7 @@ import dev.reseat.vault.snapshot.Node;
 import dev.reseat.vault.snapshot.NodeRole;
 import dev.reseat.vault.snapshot.Raft;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -62,6 +64,32 @@ class ReachChecksTest {
                 local(tuned(VAULT_1_15)), WARNING, Code.NEEDS_FILE, "bao-1, bao-2", "docs v2.0.0");
         assertSays(local(tuned(BAO_2_4)), WARNING, Code.NEEDS_FILE, "bao-1, bao-2", "docs v2.0.0");
         assertSilent(local(tuned(VAULT_1_15)), Code.STARTS_LATER);
+    }
+
+    @Test
+    void whereOnlyAChangeSpreadsAPlainReloadStaysOnItsNode() {
+        ReloadPlan change = local(tuned(BAO_2_6_6));
+        assertSays(change, NOTE, Code.RELOAD_SPREADS);
+        assertSays(change, WARNING, Code.STANDBY_MAY_RESTART);
+        assertSilent(change, Code.STARTS_LATER);
+        assertSilent(change, Code.STANDBYS_KEEP_VERSION);
+
+        ReloadPlan plain = Plans.sameBinary(BAO_2_6_6, ReloadScope.LOCAL, Pace.CAREFUL, 1);
+        assertSays(plain, NOTE, Code.OTHER_NODES_KEEP);
+        assertSilent(plain, Code.STANDBY_MAY_RESTART);
+        assertTrue(BAO_2_6_6.offersNodeByNode());
+    }
+
+    @Test
+    void aChangeThatSpreadsNamesTheStandbyThatCannotBeChecked() {
+        List<Node> nodes = new ArrayList<>(Example.threeNodes());
+        nodes.set(2, nodes.get(2).failed(new VaultFailure.NotAccepted(Example.tried())));
+        assertSays(
+                local(tuned(BAO_2_6_6).withNodes(known(nodes))),
+                WARNING,
+                Code.UNSEEN_NODES,
+                "bao-2");
+        assertSilent(local(tuned(BAO_2_6).withNodes(known(nodes))), Code.UNSEEN_NODES);
     }
 
     @Test

@@ -812,6 +812,7 @@ class RehearsalTest {
         assertEquals(
                 "You can’t rehearse on OpenBao 2.7.1, because it could interrupt live mounts.",
                 objection("2.7.1"));
+        assertTrue(objection("2.6.6").contains("can’t rehearse"));
         assertTrue(objection("2.6.2").contains("can’t rehearse"));
         assertEquals("", objection("2.4.0"));
     }
