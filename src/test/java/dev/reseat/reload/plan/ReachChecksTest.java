@@ -81,6 +81,23 @@ class ReachChecksTest {
     }
 
     @Test
+    void settingTheVersionThatRunsAlreadySpreadsToo() {
+        ClusterSnapshot now = tuned(BAO_2_6_6);
+        ReloadPlan back = Plans.of(now, Plans.moving(local(now).choice(), Plans.OLD.version()));
+        assertFalse(back.mounts().getFirst().changes());
+        assertSays(back, WARNING, Code.SETTING_SPREADS);
+    }
+
+    @Test
+    void aChangeThatSpreadsMayReachNodesThatNobodyLists() {
+        Part<List<Node>> unread = new Part.Unreadable<>(Example.refused());
+        assertEquals(
+                Example.refused().brief(),
+                local(tuned(BAO_2_6_6).withNodes(unread)).origin().unlisted());
+        assertEquals("", local(tuned(BAO_2_6).withNodes(unread)).origin().unlisted());
+    }
+
+    @Test
     void aChangeThatSpreadsNamesTheStandbyThatCannotBeChecked() {
         List<Node> nodes = new ArrayList<>(Example.threeNodes());
         nodes.set(2, nodes.get(2).failed(new VaultFailure.NotAccepted(Example.tried())));

@@ -99,6 +99,10 @@ class SharedProcessesTest {
                 List.of("other/"),
                 neighbors(BAO_2_7_1, ReloadScope.LOCAL, other, standby),
                 "a local reload spreads");
+        assertEquals(
+                List.of("other/"),
+                neighbors(Example.BAO_2_6_6, ReloadScope.LOCAL, other, standby),
+                "a change of the build spreads");
     }
 
     @Test
