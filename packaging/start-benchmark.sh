@@ -25,7 +25,7 @@ jars=$(printf '%s:' target/image-jars/javafx-*.jar target/image-jars/atlantafx-*
 grep -v -e '^#' -e '--add-modules' -e '--exclude-resources' packaging/jlink.args > "$work/jlink.args"
 "$JAVA_HOME/bin/jlink" @"$work/jlink.args" --exclude-resources '/javafx.*/*.so' --add-modules floor,jdk.localedata \
     --module-path "$work/classes:$jars" --output "$work/floor" \
-    --add-options="$(grep -v -e '^#' -e '^--add-exports' packaging/java.args | sed 's/,org.xerial.*//' | tr '\n' ' ' | sed 's/ $//')"
+    --add-options="$(grep -v -e '^#' -e '^--add-' packaging/java.args | sed 's/,org.xerial.*//' | tr '\n' ' ' | sed 's/ $//')"
 find target/image/lib -maxdepth 1 \( -name 'libglass*' -o -name 'libprism*' -o -name 'libjavafx*' -o -name 'libdecora*' \) \
     -exec cp {} "$work/floor/lib/" \;
 find "$work/floor/lib" -name '*.so' -exec strip --strip-unneeded {} + 2> /dev/null || true

@@ -30,7 +30,10 @@ public final class SystemKeychain implements Keychain {
     private final Supplier<@Nullable SecretStore<StoredCredential>> system;
 
     public SystemKeychain() {
-        this(() -> StorageProvider.getCredentialStorage(true, SecureOption.REQUIRED));
+        this(() -> {
+            LibsecretSchema.pad();
+            return StorageProvider.getCredentialStorage(true, SecureOption.REQUIRED);
+        });
     }
 
     /// @param system opens the keychain; returns null if there is none

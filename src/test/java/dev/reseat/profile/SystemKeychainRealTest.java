@@ -6,6 +6,7 @@ import dev.reseat.fakes.TestClassPath;
 import dev.reseat.servers.TestProcess;
 import dev.reseat.servers.Tool;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +27,9 @@ class SystemKeychainRealTest {
             "printf lab | gnome-keyring-daemon --unlock --components=secrets > /dev/null && ";
 
     private static final String ENTRY = "Reseat: https://bao.example.com/v1/auth/ldap CORP\\jörg";
+
+    /// `sizeof(SecretSchema)` on a 64-bit system. libsecret reads and writes behind a shorter one.
+    private static final String WHOLE_SCHEMA = "592 bytes";
 
     @TempDir Path home;
 
@@ -67,7 +71,7 @@ class SystemKeychainRealTest {
 
     @Test
     void keepsASecretUntilItIsDeleted() throws IOException {
-        assertEquals(List.of("", "pä\"\\s+%s", "other", ""), inSession(UNLOCK));
+        assertEquals(List.of("", "pä\"\\s+%s", "other", "", WHOLE_SCHEMA), inSession(UNLOCK));
     }
 
     @Test
@@ -90,8 +94,19 @@ class SystemKeychainRealTest {
         return "never";
     }
 
+    /// Returns the size of the schema that libsecret has got.
+    private static String schemaSize() throws ReflectiveOperationException {
+        Field field =
+                Class.forName(
+                                "com.microsoft.credentialstorage.implementation.posix.libsecret.LibSecretBackedSecureStore")
+                        .getDeclaredField("SCHEMA");
+        field.setAccessible(true);
+        Object schema = field.get(null);
+        return schema.getClass().getMethod("size").invoke(schema) + " bytes";
+    }
+
     /// Entry point of the process in the session.
-    public static void main(String[] args) {
+    public static void main(String[] args) throws ReflectiveOperationException {
         SystemKeychain keychain = new SystemKeychain();
         try {
             System.out.println(first(keychain));
@@ -99,6 +114,7 @@ class SystemKeychainRealTest {
                 keychain.store(ENTRY, secret);
                 System.out.println(keychain.read(ENTRY));
             }
+            System.out.println(schemaSize());
         } catch (IOException e) {
             System.out.println(e.getMessage());
         }
