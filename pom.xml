@@ -449,7 +449,6 @@
                         <argument>--enable-native-access=javafx.graphics,org.xerial.sqlitejdbc,com.sun.jna,dev.reseat</argument>
                         <!-- as in packaging/java.args -->
                         <argument>--add-exports=com.microsoft.credentialstorage/com.microsoft.credentialstorage.implementation.windows=com.sun.jna</argument>
-                        <argument>--add-opens=com.microsoft.credentialstorage/com.microsoft.credentialstorage.implementation.posix.libsecret=dev.reseat</argument>
                         <argument>-Dreseat.args=${reseat.args}</argument>
                         <!-- output folder of the tour, which runs if there is no display -->
                         <argument>-Dreseat.tour=target/tour</argument>

@@ -2,10 +2,6 @@ package dev.reseat.profile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.microsoft.credentialstorage.SecretStore;
-import com.microsoft.credentialstorage.StorageProvider;
-import com.microsoft.credentialstorage.StorageProvider.SecureOption;
-import com.microsoft.credentialstorage.model.StoredCredential;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -15,45 +11,62 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /// The keychain of macOS, the Credential Manager of Windows, or the Secret Service of a Linux desktop.
 public final class SystemKeychain implements Keychain {
     private static final System.Logger LOG = System.getLogger(SystemKeychain.class.getName());
     private static final int SECONDS = 10;
 
-    private interface Use<T> {
-        T in(SecretStore<StoredCredential> keychain) throws IOException;
+    /// The system's keychain, opened for one use. Names and secrets arrive encoded.
+    interface Store extends AutoCloseable {
+        String ACCOUNT = "Reseat";
+        String NONE = "there is none";
+        String REFUSED = "it refused";
+
+        /// Returns the empty text if there is no such entry.
+        String read(String name) throws IOException;
+
+        void write(String name, String secret) throws IOException;
+
+        /// Fails if the entry stays.
+        void delete(String name) throws IOException;
+
+        @Override
+        default void close() {}
     }
 
-    private final Supplier<@Nullable SecretStore<StoredCredential>> system;
+    interface Opener {
+        Store open() throws IOException;
+    }
+
+    private interface Use<T> {
+        T in(Store keychain) throws IOException;
+    }
+
+    private final Opener system;
 
     public SystemKeychain() {
-        this(() -> {
-            LibsecretSchema.pad();
-            return StorageProvider.getCredentialStorage(true, SecureOption.REQUIRED);
-        });
+        this(SystemKeychain::open);
     }
 
-    /// @param system opens the keychain; returns null if there is none
-    SystemKeychain(Supplier<@Nullable SecretStore<StoredCredential>> system) {
+    SystemKeychain(Opener system) {
         this.system = system;
     }
 
-    /// Returns how many characters an encoded secret may have. Windows takes 2,560 bytes of UTF-16; the library sets the other limit.
+    private static Store open() throws IOException {
+        return System.getProperty("os.name", "").startsWith("Linux")
+                ? Libsecret.open("libsecret-1.so.0")
+                : CredentialStorage.open();
+    }
+
+    /// Returns how many characters an encoded secret may have. Windows takes 2,560 bytes of UTF-16; [CredentialStorage] sets the other limit.
     static int longest() {
         return System.getProperty("os.name", "").startsWith("Windows") ? 1280 : 2047;
     }
 
     @Override
     public String read(String entry) throws IOException {
-        return use(
-                "",
-                keychain -> {
-                    StoredCredential found = keychain.get(name(entry));
-                    return found == null ? "" : decoded(new String(found.getPassword()));
-                });
+        return use("", keychain -> decoded(keychain.read(name(entry))));
     }
 
     private static String decoded(String stored) throws IOException {
@@ -79,23 +92,16 @@ public final class SystemKeychain implements Keychain {
                                         "it’s too long (%,d letters and digits fit, or fewer other characters)",
                                         longest()));
                     }
-                    boolean done;
                     if (secret.isEmpty()) {
-                        done = keychain.get(name) == null || keychain.delete(name);
+                        keychain.delete(name);
                     } else {
-                        done =
-                                keychain.add(
-                                        name,
-                                        new StoredCredential("Reseat", encoded.toCharArray()));
-                    }
-                    if (!done) {
-                        throw new IOException("it refused");
+                        keychain.write(name, encoded);
                     }
                     return entry;
                 });
     }
 
-    /// Encodes the characters that the library garbles: letters beyond ASCII, quotes and backslashes. Leaves addresses readable.
+    /// Encodes the characters that [CredentialStorage] garbles: letters beyond ASCII, quotes and backslashes. Leaves addresses readable.
     private static String name(String entry) {
         return URLEncoder.encode(entry, UTF_8)
                 .replace("%3A", ":")
@@ -122,7 +128,12 @@ public final class SystemKeychain implements Keychain {
 
     /// Opens the keychain on a thread of its own, because its service can hang.
     private <T> T withTimeLimit(Use<T> use) throws IOException {
-        FutureTask<T> task = new FutureTask<>(() -> use.in(open()));
+        FutureTask<T> task =
+                new FutureTask<>(() -> {
+                    try (Store keychain = system.open()) {
+                        return use.in(keychain);
+                    }
+                });
         Thread.ofPlatform().daemon().name("keychain").start(task);
         try {
             return task.get(SECONDS, TimeUnit.SECONDS);
@@ -136,13 +147,5 @@ public final class SystemKeychain implements Keychain {
             Thread.currentThread().interrupt();
             throw new IOException("it was interrupted", e);
         }
-    }
-
-    private SecretStore<StoredCredential> open() throws IOException {
-        @Nullable SecretStore<StoredCredential> found = system.get();
-        if (found == null) {
-            throw new IOException("there is none, or it was locked when Reseat asked first");
-        }
-        return found;
     }
 }

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 @Isolated("configures the log")
 class SystemKeychainTest {
     private final Store store = new Store();
-    private final SystemKeychain keychain = new SystemKeychain(() -> store);
+    private final SystemKeychain keychain = new SystemKeychain(() -> new CredentialStorage(store));
 
     private static final class Store implements SecretStore<StoredCredential> {
         final Map<String, StoredCredential> entries = new HashMap<>();
@@ -63,6 +63,14 @@ class SystemKeychainTest {
                 assertThrows(IOException.class, () -> keychain.store("a", longest + "x"));
         assertTrue(String.valueOf(refused.getMessage()).startsWith("it’s too long"));
         assertEquals(longest, keychain.read("a"));
+    }
+
+    @Test
+    void withoutLibsecretThereIsNoKeychain() {
+        Keychain none = new SystemKeychain(() -> Libsecret.open("libsecret-missing.so.0"));
+        assertEquals(
+                "there is none",
+                assertThrows(IOException.class, () -> none.read("a")).getMessage());
     }
 
     @Test

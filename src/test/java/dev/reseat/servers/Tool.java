@@ -21,8 +21,8 @@ public enum Tool {
     KEYCHAIN(
             "There is no keychain",
             "gnome-keyring libsecret-1-0 dbus-daemon on Debian and Ubuntu, gnome-keyring libsecret"
-                    + " dbus-daemon on Fedora",
-            "gnome-keyring-daemon dbus-run-session libsecret-1.so.0"),
+                    + " dbus-daemon dbus-tools on Fedora",
+            "gnome-keyring-daemon dbus-run-session dbus-send libsecret-1.so.0"),
     LSOF("Nothing names the program that has a port", "lsof", "lsof"),
     JQ("The examples of the manual can't read JSON", "jq", "jq"),
     SSH(

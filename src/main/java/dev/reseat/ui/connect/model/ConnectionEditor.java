@@ -214,7 +214,7 @@ public final class ConnectionEditor {
             return used.name();
         }
         String name = saved.replace(stored, used).name();
-        secrets.forget(stored);
+        secrets.forgetAfterSignIn(stored);
         return name;
     }
 

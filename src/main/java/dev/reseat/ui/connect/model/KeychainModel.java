@@ -82,19 +82,36 @@ final class KeychainModel {
                         keychain.store(each.getKey(), each.getValue());
                     }
                 },
-                why -> services.notifications().show(text("connect.keep.unstored", why)),
+                why -> addNotification(text("connect.keep.unstored", why)),
                 () -> {});
     }
 
     /// Deletes the secret of a connection that no longer keeps it, unless another one does.
     void forget(SavedConnection gone) {
+        forget(gone, trouble);
+    }
+
+    /// Does the same after a sign-in, when the Connect screen is no longer in sight.
+    void forgetAfterSignIn(SavedConnection gone) {
+        forget(gone, this::addNotification);
+    }
+
+    /// Keeps the sentence that is shown, because a sign-in can fail both to delete and to store.
+    private void addNotification(String sentence) {
+        String shown = services.notifications().textProperty().get();
+        if (!shown.contains(sentence)) {
+            services.notifications().show((shown + " " + sentence).strip());
+        }
+    }
+
+    private void forget(SavedConnection gone, Consumer<String> failed) {
         if (gone.keepSecret()) {
             KeychainSecrets.entries(gone)
                     .filter(entry -> !isKept(entry))
                     .forEach(entry ->
                             ask(
                                     () -> keychain.store(entry, ""),
-                                    why -> trouble.accept(text("connect.keep.undeleted", why)),
+                                    why -> failed.accept(text("connect.keep.undeleted", why)),
                                     () -> {}));
         }
     }

@@ -187,6 +187,33 @@ class KeychainModelTest {
     }
 
     @Test
+    void aSecretThatStaysIsNamedOnTheForm() {
+        SavedConnection saved = keep();
+        keychain.lock(true);
+
+        model.saved().delete(saved);
+
+        assertEquals(
+                "The secret is still in the keychain: it is locked. Delete the entry there.",
+                problem());
+    }
+
+    @Test
+    void aSecretThatStaysAfterASignInIsNamedInTheWindow() {
+        model.select(keep());
+        keychain.lock(true);
+        model.form().user().set("bob");
+        model.form().secret().set("s.other");
+
+        model.signIn();
+
+        assertEquals(
+                "The secret is still in the keychain: it is locked. Delete the entry there."
+                        + " You are signed in, but the keychain couldn’t store the secret: it is locked.",
+                services.notifications().textProperty().get());
+    }
+
+    @Test
     void aKeychainThatIsLockedLaterCostsTypingOnly() {
         SavedConnection saved = keep();
         keychain.lock(true);
