@@ -66,27 +66,17 @@ public final class SecretPatterns {
                             + SCHEME
                             + "((?:(?!\\\\[rn]).)++)");
 
-    /// Matches a piece of a name, a path or an error code: a plain word, a word in capitals, or a short number.
-    private static final String NAME_PIECE =
-            "[./_:@'’-]{0,3}+(?-i:[A-Z]?[a-z]{2,15}+|(?:[A-Z]{2,15}+\\d*+|[a-z]?\\d{1,4}+|[a-z])(?![^\\W_]))";
+    private static final String OF_WORD = "[^\\s\"'`“”\\\\,;.:=()\\[\\]{}<>]";
 
-    /// Matches a long word that is no name, no field such as `role=web`, and not redacted.
-    private static final String RANDOM_WORD =
-            "(?=[^\\s\"]{8})(?!(?:%s){1,16}+[.,;:'/)\\]}]{0,8}+(?![^\\s\"`”\\\\])|[a-z]{1,15}+=\\w|\\*{3})%s"
-                    .formatted(NAME_PIECE, BARE);
+    /// Matches a long word that mixes letters and digits, or cases, as most names and paths don't.
+    private static final String LONG_WORD =
+            "(?=[%1$s.]{8})(?=[%1$s.]*?(?:\\d[a-z]|\\d{5}|[\\w-]{11}\\d|[a-z]{16}|(?-i:[a-z][A-Z](?![a-z]{2}))))%1$s++(?:[.:=]++%1$s++)*+=*+"
+                    .formatted(OF_WORD);
 
-    private static final String PARAMETER = "\\w{1,32}+=(?:" + QUOTED + "|[^\\s,\"\\]]++)";
-
-    /// Matches the value of a header in a sentence. An error can follow the same word, so the value must look like credentials.
-    private static final String HEADER_IN_SENTENCE =
-            String.join(
-                    "|",
-                    "[\\\\\":=\\[ ]{1,8}+(?-i:Basic|Bearer) ([\\w.~+/=-]++)",
-                    // Digest, OAuth and AWS send parameters.
-                    "[:=] ?[\\[\"]?+(?-i:[A-Z])[\\w-]{1,31}+ (%1$s(?:, ?%1$s)++)"
-                            .formatted(PARAMETER),
-                    // A scheme with digits looks random too, so a second such word counts.
-                    "[:=] ?[\\[\"]?+(?:[a-z-]{1,24}+ )?(%1$s(?: %1$s)?+)".formatted(RANDOM_WORD));
+    /// Matches `Authorization` as a header's name, and not as a word of a sentence or a path.
+    private static final String HEADER_NAME =
+            "(?i)(?-i:Authorization:)|[{\\[]authorization |(?<!/)authorization(?:[\\\\\"'=>]|:\\S|\\W{1,32}+(?:value|header)"
+                    + "|: \\W?(?:[\\w-]{1,32}+ )?(?:\\w++=|(?:\\w++:)?%s))".formatted(LONG_WORD);
 
     /// @param sign a text in lower case that each match contains; spares most texts the search
     /// @param pattern each of its groups is a secret
@@ -172,11 +162,16 @@ public final class SecretPatterns {
                                     + "|\\\\\" ?: ?\\\\\"((?:(?!(?<!\\\\)\\\\\").)++))"),
                     // A JWT begins with {" in Base64.
                     new Form("eyj", "(?<![a-z0-9])((?-i:eyJ)[\\w-]{12,}+(?:\\.[\\w-]++)*+)"),
-                    // A header's credentials.
+                    // A header's credentials, however short.
                     new Form(
                             "authorization",
-                            "authorization(?:%s|%s)"
-                                    .formatted(ENCLOSED_HEADER, HEADER_IN_SENTENCE)),
+                            "authorization(?:%s|[\\\\\":=\\[ ]{1,8}+(?-i:Basic|Bearer) ([\\w.~+/=-]++))"
+                                    .formatted(ENCLOSED_HEADER)),
+                    // Any other form of that header. An error code after it is lost too.
+                    new Form(
+                            "authorization",
+                            "(?<![%s.])\\.*+(%s)".formatted(OF_WORD, LONG_WORD),
+                            HEADER_NAME),
                     // A bearer token, but no word of a sentence and no field of a challenge.
                     new Form(
                             "bearer ",

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,9 +60,17 @@ class SecretPatternsTest {
         a text that was cut: map[Authorization:[token «one»
         dump "GET / HTTP/1.1\\r\\nAuthorization: token «one»\\r\\nProxy-Authorization: «two»\\r\\nTe: gzip"
         sent Authorization: token «abc123456789xyz»: 401, then authorization: «0a1b2c3d-4e5f» and gave up
-        sent Authorization: [SharedKey «app:dXNlcjpwYXNz»], map[Authorization:token «ghp_a1B2c3D4» Accept:text/plain]
-        sent Authorization: AWS4-HMAC-SHA256 «Credential=one/eu, SignedHeaders=host;date, Signature=two» in vain
-        sent Authorization: OAuth «oauth_nonce="one", oauth_signature="two"» and Authorization: Basic «YTpi»
+        sent Authorization: [SharedKey app:«dXNlcjpwYXNz»], map[Authorization:token «ghp_a1B2c3D4» Accept:text/plain]
+        sent Authorization: «AWS4-HMAC-SHA256» Credential=«AKIAIOSFODNN7EXAMPLE/20270109/eu/s3», SignedHeaders=host;date, Signature=«fe5f80f77d5f» in vain
+        sent Authorization: OAuth oauth_version="1.0", oauth_signature="«tnnArxj06cWHq44g%2BCs%3D»" and Authorization: Basic «YTpi»
+        sent authorization: Digest username="app", response="«6629fae49393a05397450978507c4ef1»"
+        cannot use [{Name:Authorization Value:Basic «dXNlcjpwYXNzMQ==»} {Name:Accept Value:text/plain}]
+        cannot use "{\\n  \\"Authorization\\": [\\n    \\"Basic «dXNlcjpwYXNz»\\"\\n  ]\\n}"
+        cannot use map[Authorization:key=«AIzaSyD-9tSrke72Pou»], or authorization: key=«AAAAb3xQz1k:APA91bH»
+        bad [{"name":"Authorization","value":"token «s3cr3t-t0k3n»"}] in /etc/app/v1/headers.json
+        bad [{authorization token «ya29.a0AfH6SMB/x+y»}] on bao-0, and header Authorization, value «correcthorsebattery»
+        invalid authorization header «my_secret_key_2027» for v1.2.0 at 10.0.0.1:8200
+        request 0a1b2c3d-4e5f sent Authorization: «p@ss!w0rd#1» and got «AADSTS700016»
         """
                 .lines();
     }
@@ -127,7 +136,11 @@ class SecretPatternsTest {
                 "Authorization: permission denied. No authorization: role web-prod-2 is unknown",
                 "it failed:\nauthorization: denied by policy",
                 "authorization: [403] AccessDenied, authorization: \"web\" may not, authorization: invalid_grant",
-                "authorization: AADSTS700016: not found, authorization: PERMISSION_DENIED (authorization: denied role=web)",
+                "authorization: PERMISSION_DENIED (authorization: denied role=web)",
+                "authorization failed for request 0a1b2c3d-4e5f-6a7b-8c9d-0e1f2a3b4c5d of lab_v1.2.0-rc1 in /opt/k8s/plugins",
+                "Authorization denied: sha256 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08 is unknown",
+                "authorization: denied by policy (request 0a1b2c3d-4e5f), no authorization 0a1b2c3d-4e5f",
+                "Get \"https://idp/oauth/authorization\": request 0a1b2c3d-4e5f timed out",
                 "authorization: lookup idp1.example.com: no such host, authorization: open /etc/app/ca.pem: denied",
                 "authorization: Get \"https://idp/v1\": EOF, authorization: https://idp:8443/v1/token returned 500",
                 "missing header \"Authorization\": can’t sign in, prefix \"authorization:\" in \"a\"",
@@ -156,6 +169,10 @@ class SecretPatternsTest {
                     for (String piece : pieces.split("\\|", -1)) {
                         String run = piece.repeat(200_000 / piece.length());
                         SecretPatterns.find("@ password=" + run + " password:" + run);
+                    }
+                    for (String piece : List.of("a.", "a-", "aBcd", ".", "authorization: a.")) {
+                        String run = piece.repeat(100_000 / piece.length());
+                        SecretPatterns.find("authorization: " + run + " Authorization:" + run);
                     }
                 });
     }
