@@ -33,6 +33,7 @@ import dev.reseat.vault.address.Tunnel;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.ReloadStatus;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.snapshot.Capabilities.Right;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -339,7 +340,7 @@ final class MarkdownReport {
                 + ": "
                 + r.expected(plan)
                         .map(status -> "status " + status + ".")
-                        .orElseGet(() -> ended(r.answer()));
+                        .orElseGet(() -> ended(r.answer(), Right.of(r.request())));
     }
 
     private void otherMounts() {
@@ -461,7 +462,7 @@ final class MarkdownReport {
                             + parameters(step)
                             + (at == null || state.neverLeft()
                                     ? ", not sent" + neverLeft(state) + "."
-                                    : ", sent " + time.format(at) + ". " + answer(state)));
+                                    : ", sent " + time.format(at) + ". " + answer(step, state)));
         }
     }
 
@@ -504,15 +505,16 @@ final class MarkdownReport {
                 : "";
     }
 
-    private String answer(StepState state) {
+    private String answer(Step step, StepState state) {
         return switch (state) {
             case StepState.Pending _ -> "";
             case StepState.Out _ -> "No answer was recorded.";
-            case StepState.Ended e -> time.format(e.at()) + ": " + ended(e.answer());
+            case StepState.Ended e ->
+                    time.format(e.at()) + ": " + ended(e.answer(), Right.of(step.wire()));
         };
     }
 
-    private static String ended(Answer answer) {
+    private String ended(Answer answer, Right needed) {
         return switch (answer) {
             case Answer.Done d ->
                     "status "
@@ -526,6 +528,9 @@ final class MarkdownReport {
             case Answer.Failed f ->
                     "failed with status " + f.status() + ": " + words(f.words()) + ".";
             case Answer.Refused r when r.held() -> words(r.words()) + ".";
+            case Answer.Refused r when r.status() == 403 && needed.mayNeedSudo(plan.traits()) ->
+                    "refused: %s (your token lacks %s)."
+                            .formatted(words(r.words()), words(needed.refusedBy(plan.traits())));
             case Answer.Refused r ->
                     "refused: " + words(r.words()) + " (" + words(r.proof()) + ").";
             case Answer.Lost l -> "lost: " + words(l.why()) + ".";

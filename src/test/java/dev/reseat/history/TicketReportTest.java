@@ -23,6 +23,7 @@ import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.traits.Product;
 import dev.reseat.vault.traits.ServerTraits;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -33,6 +34,8 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A change manager learns from the page what was changed, how it ended, and what that rests on.
 class TicketReportTest {
@@ -107,6 +110,41 @@ class TicketReportTest {
         assertHas("The restart of docs-0/, docs-1/ on bao-0, bao-1, bao-2: same binary", page);
         assertEquals(1, count("no trace|only the nodes’ logs", page), page);
         assertEquals(0, count("verified", page), page);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2.2.3, auth/corp/, your token lacks update or sudo on sys/mounts/auth/corp/tune",
+        "2.0.1, auth/corp/, a policy refused it",
+        "2.2.3, docs/, a policy refused it"
+    })
+    void aRefusedStepNamesSudoWhereThatMayBeMissing(String version, String path, String why) {
+        Mount mount = Example.mount(path, "docs", "v1.0.0", Plans.OLD);
+        ClusterSnapshot cluster =
+                Example.snapshot(
+                        Example.traits(Product.VAULT_COMMUNITY, version),
+                        List.of(mount),
+                        List.of(
+                                Example.row(path, "docs", Plans.OLD),
+                                Example.row(path, "docs", Plans.NEW)));
+        ReloadChoice choice =
+                Plans.ofMounts(cluster, ReloadScope.GLOBAL, Pace.CAREFUL, List.of(mount)).choice();
+        ReloadPlan plan = Plans.of(cluster, Plans.moving(choice, "v2.0.0"));
+
+        assertHas(
+                "refused: permission denied (" + why + ").",
+                page(new RecordedCalls(plan).step(0, RecordedCalls.REFUSED)));
+    }
+
+    @Test
+    void aRefusedStepDownNamesSudo() {
+        ReloadPlan plan =
+                Plans.stepDown(
+                        cluster(Example.BAO_2_7).withNodes(Example.known(Example.threeNodes())));
+
+        assertHas(
+                "refused: permission denied (your token lacks update or sudo on sys/step-down).",
+                page(new RecordedCalls(plan).step(0, RecordedCalls.REFUSED)));
     }
 
     @Test

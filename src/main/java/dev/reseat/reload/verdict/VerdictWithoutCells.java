@@ -205,12 +205,8 @@ final class VerdictWithoutCells {
                                         .formatted(active.name())));
     }
 
-    /// A refusal doesn't tell which capability is missing.
     private String right(Step step) {
-        Capabilities.Right right = Capabilities.Right.of(step.wire());
-        return step instanceof Step.ChangeCatalog || step instanceof Step.StepDown
-                ? right.capability() + " or sudo on " + right.path()
-                : right.refusedBy(plan.traits());
+        return Capabilities.Right.of(step.wire()).refusedBy(plan.traits());
     }
 
     /// Decides a lost answer too by what the catalog has now, unless it had the same before.

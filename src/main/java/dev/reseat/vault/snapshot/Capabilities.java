@@ -37,26 +37,40 @@ public record Capabilities(Map<String, Set<String>> byPath, boolean onlyGlobal) 
     public record Right(String capability, String path) {
         /// Returns what a request needs, apart from `sudo`.
         public static Right of(PlannedRequest request) {
-            String path = request.path().replaceFirst("\\?.*", "");
+            return of(request.method() + " " + request.path());
+        }
+
+        /// Returns the same for a method and a path, such as `POST /v1/sys/step-down`.
+        public static Right of(String request) {
+            String path = request.replaceFirst("\\S+ /v1/([^?]*).*", "$1");
             return new Right(
-                    request.method().equals("DELETE") ? "delete" : "update",
-                    HiddenCharacters.inName(
-                            URLDecoder.decode(
-                                    path.substring("/v1/".length()), StandardCharsets.UTF_8)));
+                    request.startsWith("DELETE ") ? "delete" : "update",
+                    HiddenCharacters.inName(URLDecoder.decode(path, StandardCharsets.UTF_8)));
         }
 
-        /// Adds the `sudo` that a server wants for the settings of an auth method. It wants none for a path of several parts.
+        /// Adds the `sudo` that a server is known to want.
         public RequiredRight on(ServerTraits server) {
-            return withSudoIf(server.authTuneNeedsSudo());
+            return withSudoIf(needsSudo(server.authTuneNeedsSudo()));
         }
 
-        /// Names what a token may lack if a server has refused it. One that hides its version may want that `sudo` too.
+        /// Names what a token may lack if a server has refused it. A refusal doesn't tell which capability is missing.
         public String refusedBy(ServerTraits server) {
-            return withSudoIf(server.authTuneNeedsSudo() || server.version().hidden()).lacking();
+            return withSudoIf(mayNeedSudo(server)).lacking();
+        }
+
+        /// Returns true if a refusal by this server may be for lack of `sudo`. One that hides its version may be new enough.
+        public boolean mayNeedSudo(ServerTraits server) {
+            return needsSudo(server.authTuneNeedsSudo() || server.version().hidden());
+        }
+
+        /// The settings of an auth method with a path of several parts need none.
+        private boolean needsSudo(boolean toTuneAuth) {
+            return path.matches("sys/(step-down|plugins/catalog/.+|auth/.+)")
+                    || (toTuneAuth && path.matches("sys/mounts/auth/[^/]+/tune"));
         }
 
         private RequiredRight withSudoIf(boolean wanted) {
-            return wanted && path.matches("sys/mounts/auth/[^/]+/tune")
+            return wanted
                     ? new RequiredRight(List.of(capability, "sudo"), path)
                     : new RequiredRight(capability, path);
         }
