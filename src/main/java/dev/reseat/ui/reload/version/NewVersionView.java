@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
+import javafx.scene.TraversalDirection;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
@@ -43,6 +44,10 @@ import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.DragEvent;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyCodeCombination;
+import javafx.scene.input.KeyCombination;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.input.TransferMode;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -51,6 +56,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The dialog that registers a new version of a plugin, or gives the block that declares it.
 public final class NewVersionView extends Overlay {
+    private static final KeyCombination TAB = new KeyCodeCombination(KeyCode.TAB);
+
     private final NewVersionModel model;
     private final Label title = PanelWidgets.words("", "overlay-title");
     private final TextField version = field("version-number");
@@ -216,6 +223,15 @@ public final class NewVersionView extends Overlay {
         area.setId(id);
         area.getStyleClass().add("code");
         area.setPrefRowCount(2);
+        // A text area would type the tab. It leaves for Shift+Tab by itself.
+        area.addEventFilter(
+                KeyEvent.KEY_PRESSED,
+                key -> {
+                    if (TAB.match(key)) {
+                        area.requestFocusTraversal(TraversalDirection.NEXT);
+                        key.consume();
+                    }
+                });
         return area;
     }
 
