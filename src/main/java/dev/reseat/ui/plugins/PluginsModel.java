@@ -86,9 +86,10 @@ public final class PluginsModel {
                 Column.words(
                                 "deprecation",
                                 "plugins.deprecation",
-                                110,
+                                90,
                                 (PluginRow r) -> r.plugin().deprecation())
                         .cells(TableCells.badge(PluginRow::deprecationBadge))
+                        .uncut(r -> r.deprecationBadge().map(BadgeText::word).orElse(""))
                         .filtered()
                         .field("deprecation_status"),
                 Column.quiet(

@@ -38,6 +38,9 @@ public final class TableColumns<R extends Row> {
     /// A name with more letters would push most other columns out of sight.
     private static final int LONG_NAME = 32;
 
+    /// A long text in the regular font needs this many letters less than [ColumnWidth] reckons.
+    private static final int SPARE_LETTERS = 2;
+
     private final TableView<R> table;
     private final ColumnLayouts layouts;
     private final Map<String, TableColumn<R, R>> columns = new LinkedHashMap<>();
@@ -128,7 +131,7 @@ public final class TableColumns<R extends Row> {
         boolean narrow = tooNarrow(DistinctLetters::all);
         boolean second = narrow && tooNarrow(DistinctLetters::most);
         ToIntFunction<DistinctLetters> seen =
-                narrow && !second ? asMuchAsFits() : DistinctLetters::all;
+                (narrow && !second) || almostFits() ? asMuchAsFits() : DistinctLetters::all;
         // a new order would end the user's drag of an edge
         if (!table.isPressed()) {
             keepInSight(layout -> width(layout, seen, second) * scale);
@@ -218,6 +221,13 @@ public final class TableColumns<R extends Row> {
                 && needed(seen) > table.getWidth()
                 && shown().filter(this::mayBreak)
                         .anyMatch(l -> ColumnWidth.needsTwoLines(l.width(), width(l, seen, false)));
+    }
+
+    /// Returns true if only the last letters of a few long texts make the table scroll.
+    private boolean almostFits() {
+        return needed(DistinctLetters::all) > table.getWidth()
+                && needed(texts -> Math.max(texts.most(), texts.all() - SPARE_LETTERS))
+                        <= table.getWidth();
     }
 
     private double needed(ToIntFunction<DistinctLetters> seen) {
