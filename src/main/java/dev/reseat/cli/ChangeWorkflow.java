@@ -171,7 +171,7 @@ final class ChangeWorkflow {
         }
         if (!run.plan().mounts().isEmpty()
                 && (run.plan().choice().nodeByNode()
-                        || now.snapshot().traits().byVersion().standbysCanCrash())) {
+                        || now.snapshot().traits().byVersion().nodesTakeTurns())) {
             awaitNodes();
         }
         CheckedRun checked = CheckedRun.of(session, run, false);
@@ -243,6 +243,9 @@ final class ChangeWorkflow {
 
     /// Shows the plan of a choice, and refuses it if no answer could allow it.
     private Reviewed review(ReloadChoice choice) throws CommandFailure {
+        if (session.spreads(choice)) {
+            awaitNodes();
+        }
         ReloadPlan plan = session.plan(choice);
         PlanText.print(plan, options.dryRun, out);
         boolean causeStays =

@@ -219,18 +219,13 @@ record NextCommands(
                 printChecks(next.before(), said, out);
             }
             out.say("  " + next.command().text());
-            next.overrides()
-                    .forEach(code ->
-                            out.say("  %s, add: --accept %s".formatted(when(code), code.code())));
             ObjectNode one =
                     listed.addObject()
                             .put("kind", next.kind())
                             .put("recommended", next.recommended())
                             .put("command", next.command().text());
             next.command().arguments().forEach(one.putArray("arguments")::add);
-            next.overrides().stream()
-                    .map(NeededOverride::code)
-                    .forEach(one.putArray("accept")::add);
+            printOverrides(next.overrides(), one, out);
             ArrayNode before = one.putArray("before");
             for (ManualStep act : next.before()) {
                 describe(before.addObject(), act, command(act));
@@ -242,11 +237,22 @@ record NextCommands(
         }
     }
 
+    /// Prints them below their command, and adds them to its JSON.
+    static void printOverrides(List<NeededOverride> overrides, ObjectNode step, Output out) {
+        overrides.forEach(
+                code -> out.say("  %s, add: --accept %s".formatted(when(code), code.code())));
+        overrides.stream()
+                .map(NeededOverride::code)
+                .distinct()
+                .forEach(step.putArray("accept")::add);
+    }
+
     private static String when(NeededOverride override) {
         return switch (override) {
             case DOWN_ON_STANDBYS -> "Once the clients are paused";
             case CLUSTER_MAY_STOP -> "To go on without a voter to spare";
-            case STANDBY_MAY_RESTART -> "To go on without the missing files";
+            case UNTRIED_ON_STANDBYS -> "To go on without a trial on the standbys";
+            case STANDBY_MAY_RESTART -> "To go on although the standbys may lose mounts";
             case CONNECTIONS_REOPEN -> "Once the databases have room";
             case REHEARSAL_UNCLEAR -> "Once the sums agree on each node";
             case NEEDS_VARIABLES -> "If this build fails its trial for lack of its variables too";
@@ -451,17 +457,18 @@ record NextCommands(
                     steps().of(Kind.HEAL, Kind.RETRY).isEmpty()
                             ? "Continue with the rest"
                             : "Remove the cause, then continue with the rest";
-            case GO_BACK -> returning(choice);
+            case GO_BACK -> returning(offer.step(), choice);
             case MOVE -> "Move to " + version(choice);
             case FINISH_REPAIR -> "Reload once more, to end the repair";
         };
     }
 
-    private String returning(ReloadChoice choice) {
+    private String returning(FollowUp step, ReloadChoice choice) {
         if (choice.pinning() == ReloadChoice.Pinning.REMOVE) {
             return "Remove the pin again";
         }
-        return (run().isPresent() ? "Go back to " : "Move to ") + version(choice);
+        boolean movesOn = run().isEmpty() || (step instanceof NextStep next && next.movesOn(now));
+        return (movesOn ? "Move to " : "Go back to ") + version(choice);
     }
 
     private String healing(NextSteps.Offer offer) {

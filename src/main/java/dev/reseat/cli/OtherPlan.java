@@ -39,6 +39,7 @@ record OtherPlan(Invocation call, ApprovalOptions approval, boolean rehearse, As
                         .put("recommended", move.recommended())
                         .put("command", command.text());
         command.arguments().forEach(next.putArray("arguments")::add);
+        NextCommands.printOverrides(move.overrides(), next, out);
         ArrayNode listed = next.putArray("before");
         before.forEach(
                 manual -> NextCommands.describe(listed.addObject(), manual, manual.command()));

@@ -42,7 +42,7 @@ final class ReloadCommand extends Subcommand {
             order = 1,
             paramLabel = "NAME",
             description =
-                    "Reload a plugin in one request. With --to or --pace, or if the other type has mounts of that name, its mounts are named instead. A database plugin needs --to, and moves its connections.")
+                    "Reload a plugin in one request. With --to or --pace, if the other type has mounts of that name, or for over 32 mounts on Vault from 2.2, its mounts are named instead. A database plugin needs --to, and moves its connections.")
     @Nullable String plugin;
 
     @Option(
@@ -174,7 +174,10 @@ final class ReloadCommand extends Subcommand {
             if (named.type() == PluginType.DATABASE) {
                 return moveConnections(call, change, names, named);
             }
-            boolean byName = version == null && pace == null;
+            boolean byName =
+                    version == null
+                            && pace == null
+                            && !ChoiceBuilder.needsLists(change.now(), named);
             return reload(
                     change,
                     byName ? named : new ReloadTarget.OfMounts(names.mountsOf(named)),

@@ -238,6 +238,7 @@ final class StoredJson {
             change.of(whole, "connections", MAPPER.createArrayNode());
             change.of(whole, "reporting", MAPPER.valueToTree(Reporting.NONE));
             change.of(whole, "processes", MAPPER.createArrayNode());
+            change.of(whole, "followers", MAPPER.createArrayNode());
             for (JsonNode mounts :
                     List.of(plan.path("mounts"), plan.path(CHOICE).path("earlier"))) {
                 for (JsonNode mount : mounts) {

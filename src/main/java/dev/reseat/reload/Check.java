@@ -125,7 +125,7 @@ public record Check(
         STANDBY_MAY_RESTART,
         /// Setting a version starts it on the standbys.
         SETTING_SPREADS,
-        /// A reload of one node reloads the standbys too.
+        /// A reload of another build on one node starts that on the standbys too.
         RELOAD_SPREADS,
         /// Standbys go before the active node, because a mount is down on them too.
         STANDBYS_FIRST,
@@ -175,6 +175,8 @@ public record Check(
         FAILURE_STAYS_DOWN,
         STOPS_AT_FIRST_FAILURE,
         CONTINUES_AFTER_FAILURE,
+        /// A request by name may reload more mounts than the server takes at once.
+        TOO_MANY_AT_ONCE,
         /// A disable or move of a mount hasn't finished, so it stays down whatever the reload does.
         TAINTED,
         CANNOT_SAVE,
@@ -307,6 +309,11 @@ public record Check(
     /// Returns true for a trial that starts a copy of the entry. It names no standby.
     public boolean announcesCopy() {
         return code == Code.TRIED_FIRST && nodes.isEmpty();
+    }
+
+    /// Returns true if standbys start a build at once and untried. Only this reason for its code names nodes.
+    public boolean untriedOnStandbys() {
+        return code == Code.CLUSTER_MAY_STOP && !nodes.isEmpty();
     }
 
     /// Returns true if it only reminds of a restart, which the user has most likely done.

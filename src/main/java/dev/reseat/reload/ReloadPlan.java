@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// An immutable plan as the user reviewed it: requests in order, affected mounts, and left-out mounts with the reason.
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// @param checks what the user should read first
 /// @param connections the database connections that it closes, as far as they could be listed
 /// @param processes those that it ends, and that several mounts may share; empty in plans of earlier releases
+/// @param followers the standbys that have no cells, but start its new builds by themselves; empty in plans of earlier releases
 public record ReloadPlan(
         RunId id,
         Origin origin,
@@ -41,7 +43,8 @@ public record ReloadPlan(
         List<Check> checks,
         List<PlannedConnection> connections,
         Reporting reporting,
-        List<SharedProcess> processes) {
+        List<SharedProcess> processes,
+        List<PlannedNode> followers) {
     /// The connection from which a plan was made, and the server's traits at that time.
     ///
     /// @param connection the user's name for the connection
@@ -85,6 +88,7 @@ public record ReloadPlan(
         checks = List.copyOf(checks);
         connections = List.copyOf(connections);
         processes = List.copyOf(processes);
+        followers = List.copyOf(followers);
     }
 
     /// Creates a plan on which no node reports.
@@ -111,6 +115,7 @@ public record ReloadPlan(
                 checks,
                 connections,
                 Reporting.NONE,
+                List.of(),
                 List.of());
     }
 
@@ -170,7 +175,8 @@ public record ReloadPlan(
                 newChecks,
                 connections,
                 reporting,
-                processes);
+                processes,
+                followers);
     }
 
     /// Returns a copy with the same mounts in other requests.
@@ -187,7 +193,8 @@ public record ReloadPlan(
                 checks,
                 connections,
                 reporting,
-                processes);
+                processes,
+                followers);
     }
 
     /// Returns a copy that ends these processes, and so interrupts their other mounts.
@@ -204,7 +211,8 @@ public record ReloadPlan(
                 checks,
                 connections,
                 reporting,
-                shared);
+                shared,
+                followers);
     }
 
     /// Returns a copy that goes on if reports are missing.
@@ -221,7 +229,8 @@ public record ReloadPlan(
                 checks,
                 connections,
                 new Reporting(reporting.mode(), reporting.raftIds(), false),
-                processes);
+                processes,
+                followers);
     }
 
     /// The indexes of the standbys that are probed after their reports. Only a standby that Reseat has reached has this role.
@@ -321,18 +330,34 @@ public record ReloadPlan(
         return spreads() || (everywhere() && traits().hazards().failureRestartsNode());
     }
 
-    /// Returns true if its requests restart plugins on standbys that they don't go to, whatever their scope.
+    /// Returns true if its new builds start on standbys that get no request, whatever its scope.
     public boolean spreads() {
-        return spreads(traits(), mounts, steps);
+        return !followers.isEmpty()
+                || (traits().changeRestartsStandbys() && changesBuilds(mounts, steps));
     }
 
-    /// The same for the parts of a plan that isn't made yet.
-    public static boolean spreads(
-            ServerTraits traits, List<PlannedMount> mounts, List<Step> steps) {
-        return traits.hazards().localSpreads()
-                || (traits.changeRestartsStandbys()
-                        && (mounts.stream().anyMatch(PlannedMount::changes)
-                                || steps.stream().anyMatch(Step.SetVersion.class::isInstance)));
+    /// Returns true if the parts of a plan give a mount another version or build.
+    public static boolean changesBuilds(List<PlannedMount> mounts, List<Step> steps) {
+        return mounts.stream().anyMatch(PlannedMount::changes)
+                || steps.stream().anyMatch(Step.SetVersion.class::isInstance);
+    }
+
+    /// Lists the nodes that start its builds: its own, and then the followers.
+    public List<PlannedNode> reached() {
+        return Stream.concat(nodes.stream(), followers.stream()).toList();
+    }
+
+    /// Returns true if it spreads, and standbys run plugins that it may reach.
+    public boolean spreadsToStandbys() {
+        return spreads()
+                && traits().othersRunPlugins()
+                && (!origin.unlisted().isEmpty()
+                        || reached().stream().anyMatch(n -> n.role() != NodeRole.ACTIVE));
+    }
+
+    /// Returns true if a build that doesn't start on a standby lets a write crash that node.
+    public boolean canCrashStandbys() {
+        return traits().reloadCanCrashStandby() || spreadsToStandbys();
     }
 
     /// Returns true if two plans have the same requests and messages. Ignores their IDs and when they were made.
@@ -340,6 +365,7 @@ public record ReloadPlan(
         return choice.equals(other.choice)
                 && mounts.equals(other.mounts)
                 && nodes.equals(other.nodes)
+                && followers.equals(other.followers)
                 && steps.equals(other.steps)
                 && leftOut.equals(other.leftOut)
                 && interrupted.equals(other.interrupted)

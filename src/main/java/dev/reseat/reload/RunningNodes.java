@@ -5,8 +5,6 @@ import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.ExternalMounts.Reply;
 import dev.reseat.vault.snapshot.Node;
-import dev.reseat.vault.traits.ServerVersion;
-import dev.reseat.vault.traits.TraitsTable;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,12 +29,12 @@ public record RunningNodes(ClusterSnapshot snapshot) {
 
     /// Returns true if external plugins are reloaded node by node unless the user names a scope.
     public boolean takeTurns() {
-        return snapshot.traits().standbysCanCrash() && obstacle().isEmpty();
+        return snapshot.traits().nodesTakeTurns() && obstacle().isEmpty();
     }
 
     /// Returns true if they would take turns, but for silent standbys. Waiting may cure that.
     public boolean takeTurnsButForSilence() {
-        return snapshot.traits().standbysCanCrash()
+        return snapshot.traits().nodesTakeTurns()
                 && !silentStandbys().isEmpty()
                 && obstacle(silentStandbys()).isEmpty();
     }
@@ -83,8 +81,7 @@ public record RunningNodes(ClusterSnapshot snapshot) {
             return Optional.of(
                     "Reseat doesn’t reach %s at an address of its own".formatted(node.name()));
         }
-        if (!TraitsTable.of(snapshot.traits().product(), ServerVersion.of(node.version()))
-                .standbysCanCrash()) {
+        if (!snapshot.traits().ofNode(node.version()).nodesTakeTurns()) {
             return Optional.of("%s runs %s".formatted(node.name(), node.version()));
         }
         if (excused.contains(node)) {

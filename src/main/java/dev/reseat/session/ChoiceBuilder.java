@@ -11,8 +11,10 @@ import dev.reseat.reload.Verdict;
 import dev.reseat.reload.memory.FollowUp;
 import dev.reseat.reload.memory.NextConnectionMove;
 import dev.reseat.reload.memory.NextStep;
+import dev.reseat.reload.plan.Planner;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
@@ -22,6 +24,7 @@ import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.DatabaseConnection;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.traits.ServerTraits;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -124,6 +127,23 @@ public final class ChoiceBuilder {
         }
         PluginType type = bothTypes ? PluginType.AUTH : one.get().path().type();
         return Optional.of(new ReloadTarget.OfPlugin(type, plugin));
+    }
+
+    /// Returns true if one request by name may fail for the number of a plugin's mounts alone, and lists can name them all.
+    public static boolean needsLists(Assessment now, ReloadTarget.OfPlugin plugin) {
+        ClusterSnapshot snapshot = now.snapshot();
+        Part<?> table = plugin.type() == PluginType.AUTH ? snapshot.auths() : snapshot.secrets();
+        List<Assessment.Assessed> mounts =
+                now.mounts().stream()
+                        .filter(a ->
+                                a.mount().plugin().equals(plugin.name())
+                                        && a.mount().path().type() == plugin.type())
+                        .toList();
+        return snapshot.traits().reloadsInParallel()
+                && table instanceof Part.Known<?>
+                && mounts.stream().filter(a -> a.mount().external()).count()
+                        > ServerTraits.PARALLEL_RELOADS
+                && mounts.stream().allMatch(a -> Planner.reloads(a, snapshot.traits()));
     }
 
     /// Returns the mounts that an ended run has handled: those whose requests all reached a server, and

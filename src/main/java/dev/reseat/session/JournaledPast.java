@@ -15,6 +15,7 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
 import dev.reseat.vault.snapshot.FailedReload;
 import dev.reseat.vault.snapshot.Node;
+import dev.reseat.vault.traits.ServerTraits;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -98,9 +99,11 @@ final class JournaledPast implements PastRuns {
     @Override
     public Map<MountLocation, Set<String>> revived() {
         if (revived == null) {
-            // Where a reload spreads, such a repair is a good run, and the memory skips those.
-            Ledger ledger =
-                    now.snapshot().traits().hazards().localSpreads() ? newestRuns() : memory();
+            // The memory skips good runs. A repair after the standbys' restart is one, if its mount
+            // can save.
+            ServerTraits.Hazards hazards = now.snapshot().traits().hazards();
+            boolean endsWell = hazards.standbyReloadsActive() && !hazards.revivedCannotSave();
+            Ledger ledger = endsWell ? newestRuns() : memory();
             revived = ledger.revivedSince(now.snapshot().begunAt().minus(FailedReload.RECENT));
         }
         return revived;

@@ -2,7 +2,9 @@ package dev.reseat.session;
 
 import dev.reseat.reload.Check;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.plan.PluginChange;
+import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
 import dev.reseat.reload.rehearsal.Trial;
 import dev.reseat.reload.rehearsal.TrialFailure;
 import dev.reseat.reload.rehearsal.TrialResult;
@@ -29,7 +31,7 @@ final class PlanTrials {
 
     /// The results for which the newest plan was refused. They change no later plan, so that the same one works after the cure.
     private record Failed(
-            RehearsedVersions.Subject subject, List<Check> checks, List<TrialFailure> failures) {}
+            RehearsedVersions.Subject subject, List<Check> checks, List<TrialResult> results) {}
 
     sealed interface Result {}
 
@@ -50,12 +52,13 @@ final class PlanTrials {
     Result make(Approval approval, List<Trial> wanted, BooleanSupplier mayTry) {
         ReloadPlan plan = approval.plan();
         List<Check> found = new ArrayList<>();
-        List<TrialFailure> failures = new ArrayList<>();
+        List<TrialResult> made = new ArrayList<>();
         List<Trial> trials = new ArrayList<>();
         for (Trial trial : wanted) {
             if (approval.accepted().contains(Check.Code.FAILS_ON_NODE)) {
                 if (plan.announcesTrial()) {
                     found.add(TrialText.untried(trial, "you have accepted a failure"));
+                    TrialText.clusterMayStop(trial, List.of()).ifPresent(found::add);
                 }
             } else if (trial.copy() == Trial.Copy.STARTS
                     && approval.accepted().contains(Check.Code.REHEARSAL_UNCLEAR)
@@ -86,14 +89,17 @@ final class PlanTrials {
                     return new Refused(changed(result.trial().change()));
                 }
                 found.addAll(TrialText.checks(result, plan));
-                failures.addAll(TrialFailure.of(result, plan));
+                TrialText.clusterMayStop(result.trial(), result.findings())
+                        .filter(check -> !plan.checks().contains(check))
+                        .ifPresent(found::add);
+                made.add(result);
             }
         }
         if (found.stream().noneMatch(c -> c.fails() && !approval.accepted().contains(c.code()))) {
             forget();
             return new Passed(TrialRule.adding(plan, found));
         }
-        failed = Optional.of(new Failed(RehearsedVersions.Subject.of(plan), found, failures));
+        failed = Optional.of(new Failed(RehearsedVersions.Subject.of(plan), found, made));
         String why =
                 found.stream()
                         .filter(check -> check.fails() || check.code() == Check.Code.TRIAL_OPEN)
@@ -137,7 +143,22 @@ final class PlanTrials {
 
     /// Lists the reasons for which a trial has refused a plan.
     List<TrialFailure> failures(ReloadPlan plan) {
-        return failedFor(plan).map(Failed::failures).orElse(List.of());
+        return results(plan).flatMap(result -> TrialFailure.of(result, plan).stream()).toList();
+    }
+
+    Optional<String> overwrittenFile(ReloadPlan plan, ReloadTarget.OfPlugin plugin) {
+        return results(plan)
+                .filter(result -> result.findings().stream().anyMatch(Finding::failsOnSum))
+                .map(TrialResult::trial)
+                .filter(trial ->
+                        trial.change().type() == plugin.type()
+                                && trial.change().plugin().equals(plugin.name()))
+                .flatMap(trial -> trial.file().stream())
+                .findFirst();
+    }
+
+    private Stream<TrialResult> results(ReloadPlan plan) {
+        return failedFor(plan).stream().flatMap(last -> last.results().stream());
     }
 
     private Optional<Failed> failedFor(ReloadPlan plan) {

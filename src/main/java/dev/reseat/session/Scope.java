@@ -69,7 +69,7 @@ public enum Scope {
             return wanted.get() == NODE_BY_NODE;
         }
         // Right after a failover, all standbys may forward as if they ran no plugins.
-        return now.snapshot().traits().byVersion().standbysCanCrash()
+        return now.snapshot().traits().byVersion().nodesTakeTurns()
                 && !now.snapshot().onlyGlobal()
                 && startsExternal(target, version, now);
     }
@@ -173,8 +173,6 @@ public enum Scope {
         String why;
         if (!traits.othersRunPlugins()) {
             why = "runs plugins on the active node only.";
-        } else if (traits.hazards().localSpreads()) {
-            why = "has no scopes, and reloads its standbys with the active node.";
         } else if (this == GLOBAL) {
             why = "ignores the global scope, and reloads only the node that gets the request.";
         } else {

@@ -321,6 +321,11 @@ public final class Session {
         return trials.failures(plan);
     }
 
+    /// Finds the file of a plugin in which that trial has found another build.
+    public Optional<String> overwrittenFile(ReloadPlan plan, ReloadTarget.OfPlugin plugin) {
+        return trials.overwrittenFile(plan, plugin);
+    }
+
     /// Returns true if a newer plan is the reviewed one, which may have the failures of its trial.
     public boolean isReviewed(ReloadPlan newer, ReloadPlan reviewed) {
         return newer.doesTheSameAs(reviewed)
@@ -384,12 +389,19 @@ public final class Session {
                         .containsAll(Scope.NODE_BY_NODE.nodes(List.of(), newest().snapshot()));
     }
 
-    /// Plans with what the nodes answer now about the programs that they would start. A choice of all nodes waits as in
+    /// Returns true if standbys would start the builds of a choice by themselves, so that its trial needs them all. Asks nobody.
+    public boolean spreads(ReloadChoice choice) {
+        return newest().snapshot().traits().changeRestartsStandbys()
+                && draft(newest(), choice).spreads();
+    }
+
+    /// Plans with what the nodes answer now about the programs that they would start. A choice that takes all nodes, or spreads, waits as in
     /// [#awaitNodes]. Blocks.
     public ReloadPlan plan(ReloadChoice choice) {
-        if (takesAllNodes(choice)) {
+        boolean takesAll = takesAllNodes(choice);
+        if (takesAll || spreads(choice)) {
             Optional<Refusal> moved = awaitNodes(_ -> {});
-            if (moved.isPresent() || !takesAllNodes(choice)) {
+            if (moved.isPresent() || (takesAll && !takesAllNodes(choice))) {
                 String joined =
                         "The cluster lists more nodes now, which this plan would leave out. Plan again.";
                 return unsettled(draft(newest(), choice), moved.map(Refusal::why).orElse(joined));
@@ -496,7 +508,7 @@ public final class Session {
         }
         List<PluginChange> builds = PluginChange.neededFor(draft, now.snapshot());
         List<PlannedNode> nodes =
-                draft.stepsDown() ? SuccessorChecks.toAsk(now.snapshot()) : draft.nodes();
+                draft.stepsDown() ? SuccessorChecks.toAsk(now.snapshot()) : draft.reached();
         if (builds.isEmpty() || nodes.isEmpty()) {
             return Optional.empty();
         }

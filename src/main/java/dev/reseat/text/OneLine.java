@@ -11,6 +11,9 @@ public final class OneLine {
             Pattern.compile(
                     "\\b2 errors occurred:\\s+\\* (.{1,2000}?)\\s+\\* \\1(?=\\s*(?:$|[*.,;()]))");
 
+    /// Limits a quoted error. A program that doesn't start can cause pages of words.
+    private static final int QUOTED = 400;
+
     private OneLine() {}
 
     public static String of(String text) {
@@ -20,6 +23,15 @@ public final class OneLine {
     /// Makes an error one line, and says it [#once].
     public static String ofError(String text) {
         return once(of(text));
+    }
+
+    /// Makes an error one line of limited length, which ends like a sentence.
+    public static String asSentence(String error) {
+        String line = ofError(error);
+        if (line.length() > QUOTED) {
+            return line.substring(0, QUOTED) + "…";
+        }
+        return line.endsWith(".") ? line : line + ".";
     }
 
     /// Says an error once that the server lists twice, once for each plugin protocol that it has tried.

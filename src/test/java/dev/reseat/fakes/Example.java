@@ -192,7 +192,7 @@ public final class Example {
     }
 
     public static TokenFacts token() {
-        return new TokenFacts("root", List.of("root"), null, 0, Namespace.ROOT, "");
+        return new TokenFacts("root", List.of("root"), null, 0, Namespace.ROOT, "", false);
     }
 
     /// A complete snapshot of three nodes, read with a token that may reload.

@@ -95,6 +95,8 @@ public final class LivingCluster extends PartialCluster {
     private final Set<String> withoutOld = new HashSet<>();
     private final List<Plugin> catalog = new ArrayList<>(Plans.ROWS);
     private final List<String> failedReloads = new ArrayList<>();
+    private Duration coreRestart = Duration.ZERO;
+    private Duration restartedAt = Duration.ZERO;
     private boolean crashing;
     private boolean handsOver;
     private String active = "bao-0";
@@ -164,6 +166,12 @@ public final class LivingCluster extends PartialCluster {
     /// Lets a standby crash as soon as a reload fails there, as a client's write makes it.
     public synchronized void crashStandbys() {
         crashing = true;
+    }
+
+    /// Lets the standbys forward every request for this long after each change, as they do while they restart their core.
+    public synchronized LivingCluster restartingCoresFor(Duration time) {
+        coreRestart = time;
+        return this;
     }
 
     /// Lets the token read catalog entries, so that each node answers questions about its programs.
@@ -820,6 +828,7 @@ public final class LivingCluster extends PartialCluster {
         requests.add((tune ? "set " : "reload ") + String.join(" ", mounts));
         Answer answer = instead.get(requests.size());
         if (answer != null) {
+            afterRequest.getOrDefault(requests.size(), () -> {}).run();
             return answer;
         }
         answer =
@@ -870,6 +879,7 @@ public final class LivingCluster extends PartialCluster {
                                     new Report("id-" + n.name(), errors.getOrDefault(n.name(), "")))
                             .toList();
         }
+        restartedAt = clock.elapsed().plus(coreRestart);
         afterRequest.getOrDefault(requests.size(), () -> {}).run();
         if (redirected.contains(requests.size())) {
             return REDIRECT;
@@ -904,7 +914,7 @@ public final class LivingCluster extends PartialCluster {
         PluginBuild next = Example.build(setTo(node, mount));
         return program(node, next) == Program.MIGRATES
                 && !migrated.contains(mount)
-                && traits.standbysCanCrash();
+                && traits.reloadCanCrashStandby();
     }
 
     @Override
@@ -919,7 +929,8 @@ public final class LivingCluster extends PartialCluster {
         if (mount.equals(ENGINE)) {
             return new MountReading.Own(Example.builtin(), "", "");
         }
-        return at.equals(active) || traits.othersRunPlugins()
+        boolean restarting = !coreRestart.isZero() && clock.elapsed().compareTo(restartedAt) < 0;
+        return at.equals(active) || (traits.othersRunPlugins() && !restarting)
                 ? new MountReading.Own(runs(at, mount.value()), setTo(at, mount.value()), "")
                 : new MountReading.Forwarded();
     }
@@ -989,7 +1000,7 @@ public final class LivingCluster extends PartialCluster {
         return snapshot().catalog();
     }
 
-    /// Only OpenBao from 2.7 tells that a program is missing.
+    /// Only OpenBao from 2.6.3 tells that a program is missing.
     @Override
     public synchronized Part<PluginProgram> readProgram(
             NodeAddress node, PluginType type, String plugin, String version) {
@@ -1000,8 +1011,7 @@ public final class LivingCluster extends PartialCluster {
         if (troubles.containsKey(name(node))) {
             return new Part.Unreadable<>(Example.refused());
         }
-        if (traits.hazards().failureRestartsNode()
-                && program(name(node), build) == Program.MISSING) {
+        if (traits.tellsMissingFile() && program(name(node), build) == Program.MISSING) {
             return new Part.Unreadable<>(
                     new VaultFailure.Rejected(
                             Example.tried(),

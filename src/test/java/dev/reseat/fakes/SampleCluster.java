@@ -329,6 +329,7 @@ public final class SampleCluster {
                 READ.plus(Duration.ofMinutes(47)),
                 0,
                 Namespace.ROOT,
-                "");
+                "",
+                false);
     }
 }

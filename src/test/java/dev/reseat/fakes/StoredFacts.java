@@ -9,6 +9,9 @@ import tools.jackson.databind.JsonNode;
 
 /// Compares a document that a release has written with today's. Objects may have gained fields.
 public final class StoredFacts {
+    /// A trait that releases up to 0.9.11 have stored, and that no server has.
+    private static final String DROPPED = "localSpreads";
+
     private StoredFacts() {}
 
     /// Compares all values of a run. Only a cell's reason may have other words, and still quotes the same errors.
@@ -38,7 +41,7 @@ public final class StoredFacts {
     public static void assertKept(JsonNode then, JsonNode now, Set<String> skipped, String where) {
         if (then.isObject()) {
             for (String name : then.propertyNames()) {
-                if (!skipped.contains(name)) {
+                if (!skipped.contains(name) && !name.equals(DROPPED)) {
                     assertKept(then.path(name), now.path(name), skipped, where + "/" + name);
                 }
             }

@@ -25,10 +25,12 @@ public final class Trials {
         List<Finding> findings =
                 PluginChange.startedBy(plan).stream()
                         .flatMap(c ->
-                                IntStream.range(0, plan.nodes().size())
+                                IntStream.range(0, plan.reached().size())
                                         .mapToObj(n ->
                                                 new Finding(
-                                                        c, plan.nodes().get(n), outcomes.apply(n))))
+                                                        c,
+                                                        plan.reached().get(n),
+                                                        outcomes.apply(n))))
                         .toList();
         return new RehearsalResult(findings, "");
     }

@@ -95,7 +95,7 @@ class AdviceLawsTest {
                         Example.VAULT_1_15,
                         Example.ENTERPRISE)) {
             // Most of what can go wrong needs standbys that crash.
-            int days = traits.standbysCanCrash() ? 4 * DAYS : DAYS;
+            int days = traits.nodesTakeTurns() ? 4 * DAYS : DAYS;
             for (int seed = 0; seed < days; seed++) {
                 SeededDay day = new SeededDay(traits, seed);
                 day.begin();

@@ -14,6 +14,7 @@ import dev.reseat.fakes.Plans;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.SecretValues;
 import dev.reseat.vault.answer.Part;
@@ -181,5 +182,22 @@ class AfterFailoverTest {
                         cluster.snapshot()
                                 .withRaft(Example.known(new Raft(two, Example.known(Map.of()))))));
         assertFalse(session.awaitLead(said::add));
+    }
+
+    @Test
+    void aMoveThatSpreadsWaitsTooSoThatItsTrialMissesNoStandby() {
+        LivingCluster early = new LivingCluster(Example.BAO_2_7_1, 1, clock).datingNodes();
+        early.leads(() -> Example.known(ServerTime.of(Example.START, clock.now())));
+        early.unlist("bao-2");
+        clock.after(Duration.ofSeconds(4), () -> early.bringBack("bao-2"));
+        Session on =
+                session.next(
+                        Example.connection(
+                                early, "prod", Environment.STAGING, Plans.CONNECTION.address()));
+        ReloadChoice reload = new ReloadChoice(DOCS, ReloadScope.LOCAL, Pace.CAREFUL);
+
+        on.plan(reload);
+        assertEquals(Duration.ZERO, clock.elapsed());
+        assertEquals(2, on.plan(Plans.moving(reload, Plans.NEW.version())).followers().size());
     }
 }

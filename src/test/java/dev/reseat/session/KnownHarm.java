@@ -166,7 +166,7 @@ final class KnownHarm {
         if (lacksFile(cluster, node.asked(), mount.plugin(), version)) {
             return Optional.of("the file is missing");
         }
-        if (plan.traits().standbysCanCrash()
+        if (plan.traits().reloadCanCrashStandby()
                 && node.role() != NodeRole.ACTIVE
                 && !cluster.away().isEmpty()
                 && !plan.choice().goesBack()) {

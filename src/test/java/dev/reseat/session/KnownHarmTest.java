@@ -102,7 +102,7 @@ class KnownHarmTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, CONTINUE, true", "false, CONTINUE, false", "true, GO_BACK, false"})
+    @CsvSource({"true, CONTINUE, true", "false, CONTINUE, false", "true, GO_BACK, true"})
     void onlyAStepThatStartsACopyAnnouncesTheOverrideOfAMoveWhoseTrialLackedItsVariables(
             boolean accepted, NextStep.Kind kind, boolean announced) throws Exception {
         AdvisedCluster site = new AdvisedCluster(Example.VAULT_1_20, 1);

@@ -141,7 +141,7 @@ final class SeededDay {
         if (random.nextInt(4) > 0) {
             cluster.showPrograms();
         }
-        boolean crashes = traits.standbysCanCrash() && random.nextInt(3) > 0 && !second;
+        boolean crashes = traits.nodesTakeTurns() && random.nextInt(3) > 0 && !second;
         if (crashes) {
             cluster.crashStandbys();
             cluster.clientsWrite(true);
@@ -169,8 +169,8 @@ final class SeededDay {
     /// Sends the administrator's own move, whatever its plan says.
     void begin() throws Exception {
         // The first request sets the version.
-        int request = 2 + (traits.standbysCanCrash() ? random.nextInt(3) : 0);
-        int firstMount = traits.standbysCanCrash() ? 4 : 2;
+        int request = 2 + (traits.nodesTakeTurns() ? random.nextInt(3) : 0);
+        int firstMount = traits.nodesTakeTurns() ? 4 : 2;
         List<MountPath> mounts = cluster.snapshot().mounts().stream().map(Mount::path).toList();
         switch (trouble) {
             case NONE, RESTARTED_BY_HAND -> {}

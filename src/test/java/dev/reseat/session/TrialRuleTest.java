@@ -28,6 +28,7 @@ import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.reload.rehearsal.RehearsalResult.WouldFail;
 import dev.reseat.reload.rehearsal.Trial;
+import dev.reseat.ui.details.DetailsButtons;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.plugins.Catalog;
@@ -150,6 +151,7 @@ class TrialRuleTest {
     private List<Trial> tried(ClusterSnapshot cluster, PluginBuild to) {
         int before = runs.tried().size();
         ReloadPlan plan = move(cluster, to);
+        runs.trying(Trials.of(plan, _ -> new Starts()));
         assertInstanceOf(StartResult.Begun.class, apply(Approval.of(plan)));
         List<Trial> tried = runs.tried().stream().skip(before).toList();
         assertEquals(!tried.isEmpty(), plan.announcesTrial(), "the plan names its trial");
@@ -222,7 +224,7 @@ class TrialRuleTest {
             ReloadPlan plan =
                     move(cluster(traits, Plans.OLD, OWN_FILE).withNodes(partial), Plans.NEW);
 
-            assertEquals(traits.standbysCanCrash(), plan.says(Check.Code.TRIAL_OPEN));
+            assertEquals(traits.newBuildCanCrashStandby(), plan.says(Check.Code.TRIAL_OPEN));
             assertTrue(plan.announcesTrial());
         }
     }
@@ -542,13 +544,71 @@ class TrialRuleTest {
     }
 
     @Test
-    void aWayBackStartsNoCopyUnlessNothingElseShowsItsFile() {
+    void aWayBackAfterAGoodMoveIsTriedLikeAMove() {
         ClusterSnapshot moved = single(cluster(BAO_2_7, Plans.NEW, OWN_FILE));
 
-        assertEquals(Trial.Copy.CHECKS_FILE, copyOf(atActive(moved, Plans.OLD, true)));
-        assertEquals(Trial.Copy.STARTS, copyOf(atActive(moved, Plans.OLD, false)));
+        assertEquals(Trial.Copy.STARTS, copyOf(atActive(moved, Plans.OLD, true)));
+    }
+
+    /// `docs/` is down, and `wiki/` works.
+    private static ThreeVoters halfDown() {
+        return new ThreeVoters(BAO_2_7).downOn("bao-0").with(TrialRuleTest::single);
+    }
+
+    private static Trial.Copy copyOf(ThreeVoters site, boolean back) {
+        assertTrue(site.sends(site.plan(Plans.NEW, back, DOCS, ThreeVoters.WIKI)));
+        return site.runs.tried().getLast().copy();
+    }
+
+    @Test
+    void aRescueStartsNoCopyUnlessNothingElseShowsItsFile() {
+        assertEquals(Trial.Copy.CHECKS_FILE, copyOf(halfDown(), true));
+        assertEquals(Trial.Copy.STARTS, copyOf(halfDown(), false));
+
+        ThreeVoters site = halfDown();
+        ReloadChoice back = site.plan(Plans.NEW, true, DOCS, ThreeVoters.WIKI).choice();
+        ClusterSnapshot cluster = site.session().newest().snapshot();
+        connect(behindAgent(cluster), cluster);
+        assertEquals(Trial.Copy.STARTS, copyOf(session.plan(back)));
+    }
+
+    @Test
+    void aVersionThatHasOnlyReplacedAnotherInTheCatalogIsNoRescueForAMountThatWorks() {
+        assertEquals(Trial.Copy.STARTS, copyOf(halfDown().catalog(Plans.NEW), true));
+    }
+
+    @Test
+    void theBlueButtonForSuchAVersionSaysMoveAndItsBuildIsTried() {
+        ThreeVoters site = new ThreeVoters(VAULT_1_20).catalog(Plans.NEW);
+        Session on = site.session();
+        DetailsButtons buttons =
+                DetailsButtons.of(
+                        on.newest(),
+                        DOCS,
+                        (now, _) -> on.advice(now, List.of(DOCS, ThreeVoters.WIKI)));
+
+        assertEquals("Move 2 mounts to v2.0.0…", buttons.blueText());
+        assertTrue(
+                site.sends(on.plan(ChoiceBuilder.of(buttons.blue().orElseThrow(), Pace.CAREFUL))));
+        assertEquals(Trial.Copy.STARTS, site.runs.tried().getLast().copy());
+    }
+
+    @Test
+    void onlyAWrongSumNamesAnOverwrittenFileAndOnlyForItsPlan() {
+        ReloadTarget.OfPlugin docs = new ReloadTarget.OfPlugin(PluginType.SECRET, "docs");
+        ReloadPlan plan = move(cluster(VAULT_1_20, Plans.OLD, OWN_FILE), Plans.OLD);
+        runs.trying(Trials.of(plan, _ -> new WouldFail("checksums did not match")));
+        apply(Approval.of(plan));
+
+        assertEquals(Optional.of(SHARED_FILE), session.overwrittenFile(plan, docs));
         assertEquals(
-                Trial.Copy.STARTS, copyOf(atActive(behindAgent(moved), moved, Plans.OLD, true)));
+                Optional.empty(),
+                session.overwrittenFile(
+                        session.plan(Plans.moving(plan.choice(), Plans.NEW.version())), docs));
+
+        runs.trying(Trials.of(plan, _ -> new RehearsalResult.Missing(Trials.MISSING)));
+        apply(Approval.of(plan));
+        assertEquals(Optional.empty(), session.overwrittenFile(plan, docs));
     }
 
     @Test

@@ -69,7 +69,8 @@ public record TokenReader(
                 left(data).map(asked::plus).orElse(null),
                 data.path("num_uses").asInt(0),
                 new Namespace(data.path("namespace_path").asString("")),
-                data.path("path").asString(""));
+                data.path("path").asString(""),
+                data.path("type").asString("").equals("batch"));
     }
 
     /// Returns the time that the server gives the token. Empty if it never expires.

@@ -159,7 +159,7 @@ public record SnapshotReader(
         return forPlans
                 && !root
                 && !connection.readOnly()
-                && traits().standbysCanCrash()
+                && traits().nodesTakeTurns()
                 && caches.scope().required(connection.client(), connection.at(), namespace());
     }
 

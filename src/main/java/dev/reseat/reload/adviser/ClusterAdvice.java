@@ -51,7 +51,7 @@ public final class ClusterAdvice {
         all.forEach(advice -> stopped.removeAll(advice.stopped()));
         if (!stopped.isEmpty()) {
             String text = ManualSteps.start(stopped).text();
-            if (now.snapshot().traits().standbysCanCrash()) {
+            if (now.snapshot().traits().newBuildCanCrashStandby()) {
                 text += " " + Outage.wayOut(List.of());
             }
             NextSteps start =
@@ -161,7 +161,7 @@ public final class ClusterAdvice {
                 "Disable %s, which a rehearsal has left, and remove any plugin of that name from the catalog."
                         .formatted(mount);
         boolean downOnStandby =
-                now.snapshot().traits().standbysCanCrash()
+                now.snapshot().traits().newBuildCanCrashStandby()
                         && now.snapshot().nodes().known().orElse(List.of()).stream()
                                 .anyMatch(node -> !node.active() && a.downAt(node));
         return Optional.of(

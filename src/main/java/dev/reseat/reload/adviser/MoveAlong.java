@@ -11,8 +11,14 @@ import java.util.Optional;
 /// The move that also has the mounts which a user's plan would leave down. It is tried out like any step. Pure.
 ///
 /// @param before what the user does outside Reseat first
-public record MoveAlong(ReloadChoice choice, boolean recommended, List<ManualStep> before) {
+/// @param overrides those that its plan may still need after them
+public record MoveAlong(
+        ReloadChoice choice,
+        boolean recommended,
+        List<ManualStep> before,
+        List<NeededOverride> overrides) {
     public MoveAlong {
+        overrides = List.copyOf(overrides);
         before = List.copyOf(before);
     }
 
@@ -31,7 +37,12 @@ public record MoveAlong(ReloadChoice choice, boolean recommended, List<ManualSte
         return new Objections(s, _ -> plan)
                 .tryOut(List.of(step)).stream()
                         .filter(TriedStep::offered)
-                        .map(tried -> new MoveAlong(choice, tried.unopposed(), tried.before()))
+                        .map(tried ->
+                                new MoveAlong(
+                                        choice,
+                                        tried.unopposed(),
+                                        tried.before(),
+                                        tried.offer().overrides()))
                         .findFirst();
     }
 }

@@ -4,6 +4,8 @@ package dev.reseat.reload.adviser;
 public enum NeededOverride {
     DOWN_ON_STANDBYS,
     CLUSTER_MAY_STOP,
+    /// All standbys start the plan's build at once, and no trial can start it there first.
+    UNTRIED_ON_STANDBYS,
     STANDBY_MAY_RESTART,
     CONNECTIONS_REOPEN,
     /// The plan goes back to a shared file, and only the user can compare its sums.
@@ -13,6 +15,10 @@ public enum NeededOverride {
 
     /// The name that the user accepts.
     public String code() {
-        return this == NEEDS_VARIABLES ? REHEARSAL_UNCLEAR.name() : name();
+        return switch (this) {
+            case NEEDS_VARIABLES -> REHEARSAL_UNCLEAR.name();
+            case UNTRIED_ON_STANDBYS -> CLUSTER_MAY_STOP.name();
+            default -> name();
+        };
     }
 }

@@ -383,7 +383,7 @@ final class Objections {
     /// A plan that reaches these standbys later is the only way, and gets a manual step instead. So does any plan where only a
     /// restart repairs a standby.
     private static Optional<Objection> leavesStandbysDown(ReloadPlan plan) {
-        if (!plan.traits().standbysCanCrash()) {
+        if (!plan.traits().nodesTakeTurns()) {
             return Optional.empty();
         }
         Set<String> reached =

@@ -2,9 +2,11 @@ package dev.reseat.reload.adviser;
 
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.Step;
 import dev.reseat.reload.memory.FollowUp;
 import dev.reseat.reload.memory.NextStep;
 import dev.reseat.reload.plan.ExpectedNodes;
+import dev.reseat.reload.state.FirstError;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.OtherNodes;
@@ -22,7 +24,13 @@ import java.util.TreeSet;
 /// @param stopped empty if only the lost quorum is known
 /// @param blamed true if one of them has got a reload as a standby or had a failure, so that the plugin may be the cause
 /// @param mounts those that may be down there; empty if none is known
-record Outage(List<String> stopped, boolean leaderless, boolean blamed, List<String> mounts) {
+/// @param error the one with which such a node has answered its reload before it stopped
+record Outage(
+        List<String> stopped,
+        boolean leaderless,
+        boolean blamed,
+        List<String> mounts,
+        Optional<FirstError> error) {
 
     static Optional<Outage> of(Situation s) {
         Optional<ReloadEvent.Outage> seen = s.watched().flatMap(ReloadRun::outage);
@@ -41,18 +49,22 @@ record Outage(List<String> stopped, boolean leaderless, boolean blamed, List<Str
                                 .filter(f -> stopped.isEmpty() || stopped.contains(f.node().name()))
                                 .map(f -> f.subject(s.here()))
                                 .distinct()
-                                .toList()));
+                                .toList(),
+                        s.runs().reversed().stream()
+                                .flatMap(run -> FirstError.of(run).stream())
+                                .filter(error -> stopped.contains(error.node()))
+                                .findFirst()));
     }
 
     private static List<String> stoppedNow(Situation s) {
-        if (!s.traits().standbysCanCrash()) {
+        if (!s.traits().newBuildCanCrashStandby()) {
             return List.of();
         }
         List<String> absent = ExpectedNodes.absent(s.now());
         Set<String> stopped = new TreeSet<>();
         absent.stream().filter(node -> hasFailed(node, s)).forEach(stopped::add);
         for (ReloadRun run : s.runs()) {
-            for (PlannedNode node : run.nodes()) {
+            for (PlannedNode node : run.reached()) {
                 boolean concerned =
                         isRecent(run, s) && (run.hasStopped(node.name()) || !run.finished());
                 if (concerned
@@ -86,13 +98,33 @@ record Outage(List<String> stopped, boolean leaderless, boolean blamed, List<Str
 
     /// Only a standby can hide that its reload has failed, and crash later.
     private static boolean wasTried(String node, Situation s) {
-        return s.runs().stream()
-                .anyMatch(run ->
-                        run.placedCells()
-                                .anyMatch(p ->
-                                        p.node().name().equals(node)
-                                                && p.node().role() != NodeRole.ACTIVE
-                                                && run.touched(p.place())));
+        return s.runs().stream().anyMatch(run -> hasReloaded(node, run) || hasFollowed(node, run));
+    }
+
+    private static boolean hasReloaded(String standby, ReloadRun run) {
+        return run.placedCells()
+                .anyMatch(p ->
+                        p.node().name().equals(standby)
+                                && p.node().role() != NodeRole.ACTIVE
+                                && run.touched(p.place()));
+    }
+
+    /// Where a plan spreads, a standby starts the build before its turn, or without any. A reload follows a setting only if the
+    /// standbys that Reseat sees have answered with that version.
+    private static boolean hasFollowed(String standby, ReloadRun run) {
+        List<Step> sent =
+                run.plan().steps().stream()
+                        .filter(step -> run.steps().get(step.number()).touched())
+                        .toList();
+        if (!run.plan().spreads() || sent.isEmpty()) {
+            return false;
+        }
+        boolean answered =
+                sent.getLast() instanceof Step.Reload
+                        && sent.stream().anyMatch(Step.SetVersion.class::isInstance);
+        return run.reached().stream()
+                .filter(n -> n.name().equals(standby) && n.role() != NodeRole.ACTIVE)
+                .anyMatch(n -> n.unseen() != null || !answered);
     }
 
     /// Returns true if the user can choose a step now.
@@ -110,8 +142,10 @@ record Outage(List<String> stopped, boolean leaderless, boolean blamed, List<Str
                 new ManualStep(
                         ManualStep.Kind.REMOVE_CAUSE,
                         OtherNodes.addTo(
-                                "Look for a panic in the server log of %s: a standby crashes at a write to a mount that is down there. Fix what keeps the plugin from starting."
-                                        .formatted(nodes))),
+                                "Look for a panic in the server log of %s: a standby crashes at a write to a mount that is down there. %sFix what keeps the plugin from starting."
+                                        .formatted(
+                                                nodes,
+                                                error.map(e -> e.answered() + " ").orElse("")))),
                 new ManualStep(
                                 ManualStep.Kind.RESTART_SERVER,
                                 "Start and unseal %s. %s".formatted(nodes, wayOut(mounts)))

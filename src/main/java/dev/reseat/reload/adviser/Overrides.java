@@ -39,6 +39,9 @@ final class Overrides {
         if (!check.fails()) {
             return Optional.empty();
         }
+        if (check.untriedOnStandbys()) {
+            return Optional.of(NeededOverride.UNTRIED_ON_STANDBYS);
+        }
         return switch (check.code()) {
             case DOWN_ON_STANDBYS -> Optional.of(NeededOverride.DOWN_ON_STANDBYS);
             case CLUSTER_MAY_STOP -> Optional.of(NeededOverride.CLUSTER_MAY_STOP);
@@ -60,7 +63,10 @@ final class Overrides {
             if (check.fails() && check.code() == Code.CONNECTIONS_REOPEN) {
                 all.add(new ManualStep(ManualStep.Kind.REMOVE_OBSTACLE, check.text()));
             }
-            if (check.fails() && check.code() == Code.CLUSTER_MAY_STOP && !startsNodes) {
+            if (check.fails() && check.untriedOnStandbys()) {
+                String text = check.text() + " Make sure yourself that every node can start it.";
+                all.add(new ManualStep(ManualStep.Kind.CHECK_FILES, text));
+            } else if (check.fails() && check.code() == Code.CLUSTER_MAY_STOP && !startsNodes) {
                 all.add(spareVoter(s));
             }
         }

@@ -16,10 +16,10 @@ public record ProgramFiles(boolean present, Optional<String> missed) {
     static final ProgramFiles UNKNOWN = new ProgramFiles(false, Optional.empty());
 
     public static ProgramFiles of(ReloadPlan plan, List<Finding> found) {
-        // only the servers with this hazard tell of a missing file
         boolean present =
-                plan.traits().hazards().failureRestartsNode()
-                        && found.size() == PluginChange.startedBy(plan).size() * plan.nodes().size()
+                plan.traits().tellsMissingFile()
+                        && found.size()
+                                == PluginChange.startedBy(plan).size() * plan.reached().size()
                         && found.stream()
                                 .noneMatch(t -> t.outcome() instanceof RehearsalResult.CannotTell)
                         && !plan.fails();

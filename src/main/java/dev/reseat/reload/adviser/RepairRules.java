@@ -119,24 +119,11 @@ final class RepairRules {
         if (needed.isEmpty()) {
             return List.of();
         }
-        if (s.traits().offersNodeByNode()) {
-            List<MountPath> mounts =
-                    needed.values().stream().flatMap(List::stream).distinct().sorted().toList();
-            return List.of(
-                    new NextStep(Kind.FINISH_REPAIR, mounts, ReloadScope.LOCAL, List.of(), null)
-                            .walking(new RunningNodes(s.now().snapshot())));
-        }
-        // No plan takes these nodes in turn, and a reload of the same binary reaches only its own
-        // node.
-        return needed.entrySet().stream()
-                .<FollowUp>map(e ->
-                        new NextStep(
-                                Kind.FINISH_REPAIR,
-                                e.getValue(),
-                                ReloadScope.LOCAL,
-                                List.of(e.getKey()),
-                                null))
-                .toList();
+        List<MountPath> mounts =
+                needed.values().stream().flatMap(List::stream).distinct().sorted().toList();
+        return List.of(
+                new NextStep(Kind.FINISH_REPAIR, mounts, ReloadScope.LOCAL, List.of(), null)
+                        .walking(new RunningNodes(s.now().snapshot())));
     }
 
     /// Finds the standbys that lack only that reload, for some mounts.

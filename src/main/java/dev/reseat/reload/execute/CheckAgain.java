@@ -14,6 +14,7 @@ import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.Cells;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.OlderOutages;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.RunReporting;
 import dev.reseat.reload.state.StepReports;
@@ -160,6 +161,7 @@ public final class CheckAgain {
                 .forEach(other ->
                         tasks.add(() ->
                                 probeOtherNode(other.named(balancing.answering(other)), threads)));
+        addMissing(listed);
         String unlisted = recorder.run().plan().origin().unlisted();
         if (!unlisted.isEmpty()) {
             untold.add("other nodes: " + unlisted);
@@ -201,6 +203,18 @@ public final class CheckAgain {
         }
         recorder.record(
                 (n, at) -> new ReloadEvent.CheckedAgain(n, at, looked.get(), found, gaps, faults));
+    }
+
+    /// Names what no probe can show: the standbys that have followed the plan and are gone, and the loss of the quorum.
+    private void addMissing(List<Node> listed) {
+        for (PlannedNode follower : recorder.run().plan().followers()) {
+            if (listed.stream().noneMatch(n -> follower.is(n) && !n.absent())) {
+                untold.add(follower.name() + ": it gives no answer");
+            }
+        }
+        if (recorder.run().outage().filter(ReloadEvent.Outage::leaderless).isPresent()) {
+            untold.add("any write, because " + CellState.NO_ACTIVE_NODE);
+        }
     }
 
     /// Probes all other external mounts, because what has taken one down may have hit more.

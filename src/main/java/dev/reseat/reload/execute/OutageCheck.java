@@ -3,6 +3,7 @@ package dev.reseat.reload.execute;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.UnconfirmedNodes;
@@ -31,7 +32,8 @@ record OutageCheck(Cluster cluster, EventRecorder recorder, RunClock clock) {
     ///
     /// @param listed the nodes as they were just read
     void take(List<Node> listed, BooleanSupplier watching) {
-        if (!recorder.run().plan().traits().standbysCanCrash()) {
+        ReloadPlan plan = recorder.run().plan();
+        if (!plan.traits().newBuildCanCrashStandby() && !plan.spreadsToStandbys()) {
             return;
         }
         Duration end = clock.elapsed().plus(LIMIT);
@@ -125,7 +127,7 @@ record OutageCheck(Cluster cluster, EventRecorder recorder, RunClock clock) {
         ReloadRun run = recorder.run();
         Set<String> troubled = new HashSet<>(Damage.of(run).nodes());
         troubled.addAll(UnconfirmedNodes.nodes(run));
-        return run.nodes().stream()
+        return run.reached().stream()
                 .filter(n ->
                         run.verdict().isEmpty()
                                 || troubled.contains(n.name())

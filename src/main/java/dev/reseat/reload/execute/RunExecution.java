@@ -261,7 +261,7 @@ public final class RunExecution {
         if (watching) {
             new ConnectionWatcher(cluster, recorder, () -> watching)
                     .after(step, resets, () -> stopAsked);
-            survey.after(step);
+            survey.after(step, () -> watching);
         } else {
             giveUpRest(step);
         }

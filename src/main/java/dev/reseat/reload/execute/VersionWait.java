@@ -35,7 +35,7 @@ record VersionWait(Cluster cluster, ReloadPlan plan, RunClock clock, Executor th
         Duration begun = clock.elapsed();
         // The change also reaches nodes that aren't asked.
         boolean blind =
-                plan.spreads()
+                plan.followers().stream().anyMatch(n -> n.unseen() != null)
                         || step.nodes().stream()
                                 .anyMatch(n -> plan.nodes().get(n).unseen() != null);
         if (justSet && blind) {
@@ -76,7 +76,7 @@ record VersionWait(Cluster cluster, ReloadPlan plan, RunClock clock, Executor th
             return true;
         }
         PlannedNode first = plan.nodes().getFirst();
-        return plan.traits().standbysCanCrash()
+        return plan.traits().nodesTakeTurns()
                 && plan.choice().nodeByNode()
                 && first.role() == NodeRole.ACTIVE
                 && earlier.asked().equals(first.asked());

@@ -13,5 +13,8 @@ final class WaitTimes {
     /// Time that standbys get to follow a change, where nothing shows when they have.
     static final Duration FOR_STANDBYS = Duration.ofSeconds(2);
 
+    /// Time limit for a healthy standby to restart its core. That takes as long as its slowest plugin.
+    static final Duration FOR_CORE_RESTART = Duration.ofSeconds(60);
+
     private WaitTimes() {}
 }

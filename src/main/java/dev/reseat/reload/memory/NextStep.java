@@ -6,7 +6,9 @@ import dev.reseat.reload.ReloadChoice.Pinning;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.RunningNodes;
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.NextStart;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -110,6 +112,14 @@ public record NextStep(
                 together,
                 earlier,
                 false);
+    }
+
+    /// Returns true if it undoes no move, and a mount's version has left the catalog. Its own version may then be a newer one.
+    public boolean movesOn(Assessment now) {
+        return earlier.isEmpty()
+                && mounts.stream()
+                        .flatMap(path -> now.mount(path).stream())
+                        .anyMatch(a -> a.next() instanceof NextStart.NoRow);
     }
 
     /// Returns the nodes that a button or command has to name.

@@ -90,7 +90,7 @@ public final class DownOnStandbys {
     /// Finds the standbys that get the request for a mount before the active node.
     Map<MountPath, Set<NodeAddress>> first(ReloadChoice choice, List<PlannedMount> mounts) {
         Map<MountPath, Set<NodeAddress>> first = new HashMap<>();
-        if (down.isEmpty() || !traits.standbysCanCrash() || !choice.nodeByNode()) {
+        if (down.isEmpty() || !traits.nodesTakeTurns() || !choice.nodeByNode()) {
             return first;
         }
         for (PlannedMount mount : mounts) {
@@ -143,10 +143,7 @@ public final class DownOnStandbys {
         Set<MountLocation> planned =
                 plan.mounts().stream().map(plan::locate).collect(Collectors.toSet());
         for (Row row : now.snapshot().external().rows()) {
-            if (all.isDown(row)
-                    && planned.contains(row.mount())
-                    && traits.failed(row.running())
-                    && !traits.hazards().localSpreads()) {
+            if (all.isDown(row) && planned.contains(row.mount()) && traits.failed(row.running())) {
                 plan.nodes().stream()
                         .filter(n -> n.role() == NodeRole.STANDBY && n.asked().equals(row.node()))
                         .forEach(n -> standbys.add(n.name()));

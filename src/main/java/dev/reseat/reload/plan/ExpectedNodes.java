@@ -41,6 +41,30 @@ public final class ExpectedNodes {
                 .toList();
     }
 
+    /// Returns the other standbys that start a mount's new build by themselves. During a server upgrade, each one's own version decides.
+    static List<PlannedNode> followers(ClusterSnapshot snapshot, List<PlannedNode> planned) {
+        ServerTraits traits = snapshot.traits();
+        if (!traits.othersRunPlugins()) {
+            return List.of();
+        }
+        List<PlannedNode> followers = new ArrayList<>();
+        for (Node node : new RunningNodes(snapshot).all()) {
+            ServerTraits own = traits.ofNode(node.version());
+            boolean follows =
+                    own.changeRestartsStandbys()
+                            || (traits.changeRestartsStandbys() && own.standbyLearnsTune());
+            if (follows && !node.active() && planned.stream().noneMatch(n -> n.is(node))) {
+                followers.add(
+                        node.failure().isPresent()
+                                ? new PlannedNode(node.name(), node.asked(), node.role(), why(node))
+                                : forToken(
+                                        asked(snapshot, Optional.of(node), node.asked()),
+                                        snapshot));
+            }
+        }
+        return followers;
+    }
+
     /// Standbys pass every other change on to the active node.
     private static boolean reloads(ReloadChoice choice) {
         return choice.target() instanceof ReloadTarget.OfMounts
@@ -189,7 +213,7 @@ public final class ExpectedNodes {
             ClusterSnapshot snapshot, List<NodeAddress> chosen) {
         List<Node> nodes = snapshot.nodes().known().orElse(List.of());
         ServerTraits traits = snapshot.traits();
-        boolean activeFirst = traits.hazards().standbyReloadsActive() || traits.standbysCanCrash();
+        boolean activeFirst = traits.hazards().standbyReloadsActive() || traits.nodesTakeTurns();
         return chosen.stream()
                 .map(a -> {
                     Optional<Node> node =

@@ -328,7 +328,9 @@ public final class FileChecks {
 
     /// Names the nodes that need a file, for a sentence.
     private List<String> nodesNeedingFile(List<String> starting) {
-        return hasIdleStandbys(now.snapshot()) ? List.of("every node") : starting;
+        return hasIdleStandbys(now.snapshot()) || plan.spreadsToStandbys()
+                ? List.of("every node")
+                : starting;
     }
 
     public static String makeSure(List<String> nodes, Plugin row) {

@@ -20,6 +20,7 @@ import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
+import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.AwaitedRestart;
 import dev.reseat.vault.snapshot.Capabilities;
@@ -51,7 +52,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
 
     private void what() {
         if (plan.choice().target() instanceof ReloadTarget.OfPlugin named) {
-            byName();
+            byName(named.type());
             namesakes(named);
             plan.mounts().forEach(this::notInCatalog);
         } else if (plan.mounts().isEmpty()) {
@@ -138,7 +139,8 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
         String text =
                 "If a standby can’t start %s, it restarts all its plugins. Then every mount whose program is missing there goes down.%s"
                         .formatted(what, missing);
-        if (worksWithoutFile()) {
+        // Where a plan spreads, the restart is certain. See `CoreRestartChecks`.
+        if (!plan.spreads() && worksWithoutFile()) {
             found.warn(
                     RiskKind.NODE_RESTARTS,
                     Check.ofHarm(
@@ -277,7 +279,7 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
     }
 
     /// By name, the server chooses the mounts. Without both mount tables, the affected mounts are unknown.
-    private void byName() {
+    private void byName(PluginType type) {
         for (Part<?> table : List.of(snapshot().secrets(), snapshot().auths())) {
             if (table.known().isEmpty()) {
                 found.stop(
@@ -286,8 +288,10 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
                 return;
             }
         }
-        if (snapshot().secrets() instanceof Part.Partial<?>
-                || snapshot().auths() instanceof Part.Partial<?>) {
+        boolean partly =
+                snapshot().secrets() instanceof Part.Partial<?>
+                        || snapshot().auths() instanceof Part.Partial<?>;
+        if (partly) {
             found.warn(
                     RiskKind.HITS_OTHERS,
                     Code.MOUNTS_PARTLY_READ,
@@ -295,6 +299,24 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
         }
         if (plan.mounts().size() > 1) {
             afterFirstFailure(plan.traits());
+        }
+        if (plan.traits().reloadsInParallel()) {
+            tooManyAtOnce(type);
+        }
+    }
+
+    private void tooManyAtOnce(PluginType type) {
+        long external = plan.mounts().stream().filter(PlannedMount::external).count();
+        boolean mayBeMore =
+                external > 0
+                        && (type == PluginType.AUTH ? snapshot().auths() : snapshot().secrets())
+                                instanceof Part.Partial<?>;
+        if (external > ServerTraits.PARALLEL_RELOADS || mayBeMore) {
+            found.warn(
+                    RiskKind.PARTIAL,
+                    Code.TOO_MANY_AT_ONCE,
+                    "On this version, one request for more than %d mounts often fails while clients use them, even if the plugin is healthy. Reload by mounts to avoid that."
+                            .formatted(ServerTraits.PARALLEL_RELOADS));
         }
     }
 

@@ -263,7 +263,7 @@ record NodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
 
     /// Another check names the nodes that are sealed or stopped.
     private boolean leavesNodesOut() {
-        if (plan.traits().standbysCanCrash() && plan.choice().nodeByNode()) {
+        if (plan.traits().nodesTakeTurns() && plan.choice().nodeByNode()) {
             return plan.nodes().size() < new RunningNodes(snapshot).all().size();
         }
         return plan.nodes().size() < nodes().size();

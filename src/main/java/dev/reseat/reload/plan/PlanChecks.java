@@ -101,6 +101,7 @@ final class PlanChecks {
         TestSentences.planned(plan).ifPresent(text -> found.note(Code.TEST_READS, text));
         new NodeChecks(snapshot, plan, found).add(assessment);
         new DownOnStandbys(assessment).addTo(found, plan);
+        new CoreRestartChecks(assessment, plan, evidence).addTo(found);
         new HarmChecks(assessment, plan, found, evidence).add();
         new NeighborChecks(snapshot, plan, found).add();
         stranded.addTo(found, plan);

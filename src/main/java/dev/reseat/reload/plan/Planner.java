@@ -138,7 +138,7 @@ public final class Planner {
             return plan(assessment, listing(wanted, chosen), connection);
         }
         Set<MountPath> unfinished = Set.of();
-        if (traits.standbysCanCrash() && choice.nodeByNode()) {
+        if (traits.nodesTakeTurns() && choice.nodeByNode()) {
             nodes.sort(failures.failedStandbysFirst());
             unfinished = builds.unfinished(mounts, nodes);
         }
@@ -152,9 +152,10 @@ public final class Planner {
                         nodes,
                         snapshot.namespace());
 
+        boolean changes = ReloadPlan.changesBuilds(mounts, cut.steps());
         boolean reachesOthers =
                 choice.scope() == ReloadScope.GLOBAL
-                        || ReloadPlan.spreads(traits, mounts, cut.steps());
+                        || (changes && traits.changeRestartsStandbys());
         ReloadPlan bare =
                 new ReloadPlan(
                         RunId.fresh(),
@@ -184,7 +185,8 @@ public final class Planner {
                         List.of(),
                         connections,
                         new ReportChecks(snapshot, nodes).reporting(choice.scope()),
-                        List.of());
+                        List.of(),
+                        changes ? ExpectedNodes.followers(snapshot, nodes) : List.of());
         SharedProcesses processes = new SharedProcesses(assessment, bare);
         StrandedMounts stranded =
                 new StrandedMounts(assessment, bare, processes, evidence.apply(bare));

@@ -61,7 +61,7 @@ public record PluginChange(PluginType type, String plugin, PluginBuild from, Plu
     /// Where a node tells of a missing file, adds those with which the neighbors of a shared process start again.
     public static List<PluginChange> neededFor(ReloadPlan plan, ClusterSnapshot now) {
         List<PluginChange> needed = startedBy(plan);
-        if (plan.traits().hazards().failureRestartsNode()) {
+        if (plan.traits().tellsMissingFile()) {
             for (SharedProcess process : plan.processes()) {
                 now.catalog()
                         .known()
@@ -74,8 +74,7 @@ public record PluginChange(PluginType type, String plugin, PluginBuild from, Plu
                                                 row.type(), row.name(), row.build(), row.build())));
             }
         }
-        if (plan.mayRestartStandbys()
-                || (plan.stepsDown() && plan.traits().hazards().failureRestartsNode())) {
+        if (plan.mayRestartStandbys() || (plan.stepsDown() && plan.traits().tellsMissingFile())) {
             now.programs().stream()
                     .map(p -> new PluginChange(p.type(), p.name(), p.build(), p.build()))
                     .filter(other -> !other.isIn(needed))

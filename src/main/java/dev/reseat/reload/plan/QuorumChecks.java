@@ -24,11 +24,12 @@ import java.util.stream.Collectors;
 /// Checks what a bad plugin can do to a cluster whose standbys can crash.
 record QuorumChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
     void add() {
-        if (!plan.traits().standbysCanCrash()) {
+        if (!plan.canCrashStandbys()) {
             return;
         }
         RunningNodes running = new RunningNodes(snapshot);
-        if (plan.choice().nodeByNode()
+        if (plan.traits().nodesTakeTurns()
+                && plan.choice().nodeByNode()
                 && running.complete()
                 && running.all().stream().allMatch(this::planned)) {
             boolean usual = plan.steps().stream().noneMatch(this::followsStandby);
@@ -38,7 +39,7 @@ record QuorumChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) 
                             .formatted(usual ? ", the active one first" : ""));
         }
         boolean standbys =
-                plan.nodes().stream().anyMatch(n -> n.role() != NodeRole.ACTIVE)
+                plan.reached().stream().anyMatch(n -> n.role() != NodeRole.ACTIVE)
                         || !plan.origin().unlisted().isEmpty();
         if (plan.mounts().stream().noneMatch(PlannedMount::external)) {
             return;
@@ -89,7 +90,7 @@ record QuorumChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) 
         return running.stream()
                 .filter(node -> !node.active() && votes(node))
                 .filter(node ->
-                        plan.nodes().stream().anyMatch(n -> n.is(node) && n.unseen() == null))
+                        plan.reached().stream().anyMatch(n -> n.is(node) && n.unseen() == null))
                 .anyMatch(node -> !downAt(node).containsAll(mounts));
     }
 

@@ -31,7 +31,7 @@ final class SkippedStandby {
 
     /// @param failures those of the builds that the plan starts
     Optional<Check> find(List<FailedReload> failures) {
-        if (!plan.traits().standbysCanCrash()) {
+        if (!plan.traits().reloadCanCrashStandby()) {
             return Optional.empty();
         }
         Set<List<Object>> tried = new HashSet<>();

@@ -171,7 +171,7 @@ final class StepSplitter {
         IntPredicate setFirst =
                 m -> !choice.byBatch() || order.setFirst().contains(ordered.get(m).path());
         set(IntStream.range(0, ordered.size()).filter(setFirst).boxed().toList(), nodes, steps);
-        if (choice.byBatch() || traits.standbysCanCrash()) {
+        if (choice.byBatch() || traits.nodesTakeTurns()) {
             for (Request r : requests) {
                 set(r.mounts().stream().filter(m -> !setFirst.test(m)).toList(), nodes, steps);
                 Set<NodeAddress> first = new HashSet<>();
@@ -196,7 +196,7 @@ final class StepSplitter {
     private void add(Request r, List<Integer> reached, List<PlannedNode> nodes, List<Step> steps) {
         PlannedNode node = nodes.get(reached.getFirst());
         boolean standby =
-                traits.standbysCanCrash()
+                traits.reloadCanCrashStandby()
                         && choice.scope() == ReloadScope.LOCAL
                         && node.role() == NodeRole.STANDBY
                         && node.unseen() == null;
@@ -281,9 +281,10 @@ final class StepSplitter {
         if (alone > 0) {
             list(Step.Role.CANARY, mounts.subList(0, alone));
         }
+        int most = traits.reloadsInParallel() ? ServerTraits.PARALLEL_RELOADS : LIST;
         switch (choice.pace()) {
             case ONE_BY_ONE -> lists(mounts.subList(alone, mounts.size()), 1);
-            case TOGETHER -> lists(mounts.subList(alone, mounts.size()), LIST);
+            case TOGETHER -> lists(mounts.subList(alone, mounts.size()), most);
             case CAREFUL -> {
                 int n = mounts.size();
                 list(n == 1 ? Step.Role.LIST : Step.Role.CANARY, mounts.subList(0, 1));
@@ -291,7 +292,7 @@ final class StepSplitter {
                     list(Step.Role.FEW, mounts.subList(1, Math.min(n, 1 + FEW)));
                 }
                 if (n > 1 + FEW) {
-                    lists(mounts.subList(1 + FEW, n), LIST);
+                    lists(mounts.subList(1 + FEW, n), most);
                 }
             }
         }

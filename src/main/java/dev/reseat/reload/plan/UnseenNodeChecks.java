@@ -136,6 +136,9 @@ record UnseenNodeChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList fou
 
     /// Accepting unseen nodes is then the only question that the user gets about the quorum. [QuorumChecks] has run before.
     private String quorum() {
+        if (plan.spreadsToStandbys()) {
+            return " The standbys start the new build at once, even where Reseat can’t try it. If it fails there, one write to its mount crashes them, and the whole cluster can stop.";
+        }
         boolean atStake = found.all().stream().anyMatch(c -> c.code() == Code.CLUSTER_MAY_STOP);
         return atStake ? " A failure on a standby can cost the cluster its quorum." : "";
     }

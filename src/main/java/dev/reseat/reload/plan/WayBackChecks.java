@@ -5,14 +5,17 @@ import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.RiskKind;
+import dev.reseat.reload.memory.WayBack;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.plugins.Catalog;
+import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.plugins.Versions;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.MountState;
+import dev.reseat.vault.snapshot.NextStart;
 import dev.reseat.vault.snapshot.ProcessKey;
 import java.util.EnumMap;
 import java.util.List;
@@ -58,6 +61,21 @@ public final class WayBackChecks {
         WayBackChecks ways = new WayBackChecks(now);
         return ways.ofMounts(plan, plan.mounts().stream().filter(ways::works))
                 .anyMatch(back -> ways.losesFile(back.row(), back.left()));
+    }
+
+    /// Returns true for a way back with a mount that is down, or whose failure stands. It is none if it moves a mount that works on to
+    /// a version that has only replaced its own in the catalog, because that build may never have run.
+    public static boolean rescues(Assessment now, ReloadPlan plan) {
+        if (!plan.choice().goesBack()) {
+            return false;
+        }
+        Set<MountPath> returning = WayBack.returning(plan);
+        List<Assessment.Assessed> mounts =
+                plan.mounts().stream().flatMap(m -> now.mount(m.path()).stream()).toList();
+        return mounts.stream().anyMatch(a -> a.down() || a.failed())
+                && mounts.stream()
+                        .filter(a -> !a.down() && !returning.contains(a.mount().path()))
+                        .noneMatch(a -> a.next() instanceof NextStart.NoRow);
     }
 
     private boolean works(PlannedMount mount) {

@@ -16,6 +16,7 @@ import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Part;
 import dev.reseat.vault.answer.PlannedRequest;
+import dev.reseat.vault.answer.VaultFailure;
 import dev.reseat.vault.plugins.Catalog;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginProgram;
@@ -59,7 +60,12 @@ final class CatalogCopy {
 
     private Outcome outcome(Trial trial) {
         if (trial.copy() == Trial.Copy.STARTS || trial.file().isEmpty()) {
-            return register(trial, readEntry(trial));
+            Part<PluginProgram> entry = readEntry(trial);
+            return trial.copy() == Trial.Copy.STARTS
+                            && entry instanceof Part.Unreadable<PluginProgram>(VaultFailure why)
+                            && mayWaitForLock(why)
+                    ? new Unanswered(why.brief())
+                    : register(trial, entry);
         }
         String file = trial.file().get();
         Outcome outcome = register(trial, file, List.of());
@@ -79,6 +85,13 @@ final class CatalogCopy {
         }
         boolean renamed = entry.known().filter(now -> !now.command().equals(file)).isPresent();
         return renamed ? register(trial, entry) : outcome;
+    }
+
+    /// An earlier trial of a build that hangs still holds the catalog's lock. Reseat's time limit or a gateway then ends the reading.
+    private static boolean mayWaitForLock(VaultFailure why) {
+        return why instanceof VaultFailure.TimedOut
+                || why instanceof VaultFailure.Unreachable
+                || (why instanceof VaultFailure.NotVault gateway && gateway.mayLackNode());
     }
 
     private boolean refusedAsLink() {

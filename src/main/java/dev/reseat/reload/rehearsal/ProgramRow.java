@@ -18,7 +18,7 @@ import dev.reseat.wave.Lanes;
 import java.util.List;
 import java.util.concurrent.Executor;
 
-/// Reads a plugin's catalog row at a node, which changes nothing there. OpenBao from 2.7 answers with an error where the program
+/// Reads a plugin's catalog row at a node, which changes nothing there. OpenBao from 2.6.3 answers with an error where the program
 /// is missing or a link out of the plugin directory. Vault from 2.1.2 does that for such a link.
 public final class ProgramRow {
 

@@ -25,7 +25,7 @@ import java.util.Optional;
 /// Asks standbys to start the real catalog entry of one build, with a request for a mount that they may not forward.
 ///
 /// A standby starts the plugin with its variables before it finds that it can't save. It doesn't initialize the plugin,
-/// keeps no mount, and restarts nothing (seen on OpenBao 2.7.2).
+/// keeps no mount, and restarts nothing (seen on OpenBao 2.6.6 to 2.7.4).
 final class StandbyQuestion {
     private static final System.Logger LOG = System.getLogger(StandbyQuestion.class.getName());
 

@@ -77,7 +77,7 @@ public final class StartText {
         List<Finding> known = new ArrayList<>();
         List<PluginChange> started = PluginChange.startedBy(plan);
         for (PluginChange change : started) {
-            for (PlannedNode node : plan.nodes()) {
+            for (PlannedNode node : plan.reached()) {
                 newer(find(rehearsed, change, node), find(asked, change, node))
                         .ifPresent(known::add);
             }
@@ -227,7 +227,7 @@ public final class StartText {
                 .formatted(
                         change.label(),
                         names(at),
-                        harm(change, words, traits),
+                        harm(change, at, words, traits),
                         crash(change, at, traits));
     }
 
@@ -252,11 +252,13 @@ public final class StartText {
     }
 
     /// Returns a clause, or nothing. Only a fault of the file is certain, because a plugin can fail beside its old process.
-    private static String harm(PluginChange change, String words, ServerTraits traits) {
+    private static String harm(
+            PluginChange change, List<Finding> failed, String words, ServerTraits traits) {
         if (change.type() == PluginType.DATABASE) {
             return ", so no connection can open with it there";
         }
-        if (traits.afterFailure() != AfterFailure.STAYS_DEAD) {
+        if (traits.afterFailure() != AfterFailure.STAYS_DEAD
+                && crash(change, failed, traits).isEmpty()) {
             return "";
         }
         return ", so a reload %s take its mounts down there"
@@ -267,9 +269,11 @@ public final class StartText {
     private static String crash(PluginChange change, List<Finding> failed, ServerTraits traits) {
         List<Finding> standbys =
                 failed.stream().filter(t -> t.node().role() != NodeRole.ACTIVE).toList();
-        return traits.standbysCanCrash()
-                        && change.type() != PluginType.DATABASE
-                        && !standbys.isEmpty()
+        boolean crashes =
+                change.from().equals(change.to())
+                        ? traits.reloadCanCrashStandby()
+                        : traits.newBuildCanCrashStandby();
+        return crashes && change.type() != PluginType.DATABASE && !standbys.isEmpty()
                 ? "A write to them can then crash %s. ".formatted(names(standbys))
                 : "";
     }

@@ -215,7 +215,7 @@ final class TemporaryMountRequests {
 
     /// A standby whose plugin tries to write would forward the reload, and crash at the active node's write.
     Answer reload(PlannedNode node) {
-        if (node.asked().equals(active) || !cluster.traits().standbysCanCrash()) {
+        if (node.asked().equals(active) || !cluster.traits().reloadCanCrashStandby()) {
             return ask(node.asked(), mount.reload());
         }
         Answer answer = ask(node.asked(), mount.reload().unforwarded());

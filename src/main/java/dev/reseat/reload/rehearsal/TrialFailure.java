@@ -106,6 +106,9 @@ public record TrialFailure(
             if (StartText.faultOfFile(words) && !plan.choice().changesVersions()) {
                 steps.add(NO_RESTART);
             }
+            if (!StartText.faultOfFile(words) && PluginErrorGuide.programEnded(words)) {
+                steps.add(REGISTER_VARIABLES);
+            }
             advice.ifPresent(known -> steps.add(known.cure()));
             if (advice.map(PluginErrorGuide.Advice::checksOthers).orElse(true)) {
                 others.stepFor(words).ifPresent(steps::add);

@@ -9,9 +9,7 @@ import dev.reseat.reload.ReloadTarget.Connections.Config;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.plan.RehearsalLimits;
 import dev.reseat.reload.plan.WayBackChecks;
-import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.Catalog;
-import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
@@ -20,13 +18,10 @@ import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Capabilities;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.Databases;
-import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.snapshot.TokenFacts;
 import dev.reseat.vault.traits.ServerTraits;
-import dev.reseat.vault.traits.ServerVersion;
-import dev.reseat.vault.traits.TraitsTable;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -35,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,20 +40,26 @@ public final class TrialRule {
     private final Assessment now;
     private final ClusterSnapshot snapshot;
     private final ReloadPlan plan;
-    private final Map<Place, ExternalMounts.Row> rows = new HashMap<>();
+    private final StandbyStarts starts;
     private final List<Trial> trials = new ArrayList<>();
     private final List<Check> notes = new ArrayList<>();
-
-    private record Place(NodeAddress node, MountLocation mount) {}
 
     public TrialRule(Assessment now, ReloadPlan plan) {
         this.now = now;
         this.snapshot = now.snapshot();
         this.plan = plan;
-        // After a known failure, no result could stop the plan.
-        if (!plan.sendable() || plan.says(Check.Code.FAILS_ON_NODE)) {
+        this.starts = new StandbyStarts(now, plan);
+        if (!plan.sendable()) {
             return;
         }
+        // After a known failure, no result could stop the plan.
+        if (!plan.says(Check.Code.FAILS_ON_NODE)) {
+            addTrials();
+        }
+        starts.atOnce().forEach(this::guardQuorum);
+    }
+
+    private void addTrials() {
         List<PluginChange> files = new ArrayList<>(filesAtStake());
         // Most tokens that only reload may register no copy, so no note tells of a check that isn't
         // made.
@@ -65,7 +67,9 @@ public final class TrialRule {
         for (Trial trial : wanted()) {
             PluginChange build = trial.change();
             Optional<String> obstacle =
-                    trial.standbys().isEmpty() ? obstacleToCopy(build) : obstacleToQuestion(trial);
+                    trial.standbys().isEmpty()
+                            ? obstacleToCopy(build)
+                            : obstacleToQuestion(build, trial.standbys());
             if (obstacle.isPresent()) {
                 notes.add(TrialText.untried(trial, obstacle.get()));
                 continue;
@@ -73,14 +77,40 @@ public final class TrialRule {
             boolean checksFile = files.removeIf(build::startsAs) && trial.copy() == Trial.Copy.NONE;
             trials.add(checksFile ? trial.with(Trial.Copy.CHECKS_FILE) : trial);
         }
-        if (plan.traits().standbysCanCrash()
+        if (plan.canCrashStandbys()
                 && trials.stream().anyMatch(t -> t.copy() == Trial.Copy.STARTS)) {
             unlistedStandbys().map(TrialText::withoutStandbys).ifPresent(notes::add);
         }
         files.forEach(build -> trials.add(Trial.ofFile(build, file(build))));
         if (!trials.isEmpty()) {
-            notes.addAll(TrialText.planned(trials, PlannedNode.activeOf(plan.nodes())));
+            notes.addAll(
+                    TrialText.planned(trials, PlannedNode.activeOf(plan.nodes()), hasBatchToken()));
         }
+    }
+
+    /// Makes a trial the condition for a build that standbys start at once. If none can start it on each, the plan says so now.
+    private void guardQuorum(StandbyStarts.AtOnce risk) {
+        Predicate<Trial> asks =
+                trial -> trial.change().startsAs(risk.build()) && !trial.standbys().isEmpty();
+        if (trials.stream().noneMatch(asks) || hasBatchToken()) {
+            notes.addFirst(
+                    TrialText.clusterMayStop(
+                            risk.build(), risk.standbys(), whyUntried(risk), risk.needsOverride()));
+        } else if (risk.needsOverride()) {
+            trials.replaceAll(trial -> asks.test(trial) ? trial.requiring(risk.standbys()) : trial);
+        }
+    }
+
+    private Optional<String> whyUntried(StandbyStarts.AtOnce risk) {
+        Optional<String> obstacle = obstacleToQuestion(risk.build(), risk.standbys());
+        if (obstacle.isEmpty() && hasBatchToken()) {
+            return Optional.of("a batch token can’t ask for that");
+        }
+        return obstacle;
+    }
+
+    private boolean hasBatchToken() {
+        return snapshot.token().known().filter(TokenFacts::batch).isPresent();
     }
 
     /// The trials that server and token allow.
@@ -101,7 +131,7 @@ public final class TrialRule {
     /// Returns true if the plan goes back to a shared file beside standbys. One that joins a running process reads no file.
     public static boolean needsComparedSums(Assessment now, ReloadPlan plan) {
         return plan.sendable()
-                && plan.traits().standbysCanCrash()
+                && plan.canCrashStandbys()
                 && standbysRunPlugins(now.snapshot())
                 && !PluginChange.of(plan).isEmpty()
                 && !rehearsed(plan)
@@ -174,36 +204,32 @@ public final class TrialRule {
     }
 
     private boolean works(MountPath mount) {
-        return now.mount(mount).filter(seen -> !isOut(seen)).isPresent();
+        return now.mount(mount).filter(seen -> !isOut(seen, snapshot)).isPresent();
     }
 
     /// Lists each build that a node has to start, once.
     private List<Trial> wanted() {
         boolean besideStandbys = standbysRunPlugins(snapshot);
-        if (besideStandbys && !plan.traits().standbysCanCrash()) {
+        if (besideStandbys && !plan.canCrashStandbys()) {
             return List.of();
         }
         // A plan for the active node alone is tried like that of a single server.
         boolean asks =
                 besideStandbys
-                        && plan.nodes().stream().anyMatch(node -> node.role() != NodeRole.ACTIVE);
-        if (asks) {
-            snapshot.external()
-                    .rows()
-                    .forEach(row -> rows.put(new Place(row.node(), row.mount()), row));
-        }
+                        && plan.reached().stream().anyMatch(node -> node.role() != NodeRole.ACTIVE);
+        Trial.Copy atActive = copyAtActive();
         Set<PlannedNode> withOwnAnswer =
-                plan.nodes().stream()
+                plan.reached().stream()
                         .filter(node -> snapshot.external().answersItself(node.asked()))
                         .collect(Collectors.toSet());
         Map<PluginChange, Trial> byBuild = new LinkedHashMap<>();
         for (PlannedMount mount : plan.mounts()) {
             Assessment.Assessed seen = now.mount(mount.path()).orElse(null);
             PluginBuild to = mount.expected().filter(build -> !build.builtin()).orElse(null);
-            if (seen == null || isOut(seen) || to == null) {
+            if (seen == null || isOut(seen, snapshot) || to == null) {
                 continue;
             }
-            List<PlannedNode> standbys = asks ? changing(mount, to) : List.of();
+            List<PlannedNode> standbys = asks ? starts.changing(mount, to) : List.of();
             if (asks ? !standbys.isEmpty() : lacksFallback(mount, to)) {
                 PluginBuild from = Objects.requireNonNullElse(mount.before(), to);
                 PluginChange change =
@@ -212,9 +238,10 @@ public final class TrialRule {
                         new PluginChange(mount.path().type(), mount.plugin(), to, to),
                         new Trial(
                                 change,
-                                asks ? Trial.Copy.NONE : copyAtActive(),
+                                asks ? Trial.Copy.NONE : atActive,
                                 file(change),
                                 standbys,
+                                List.of(),
                                 withOwnAnswer,
                                 !seen.mount().options().isEmpty(),
                                 mayCheckFiles(plan) && obstacleToCopy(change).isEmpty()),
@@ -224,16 +251,16 @@ public final class TrialRule {
         return List.copyOf(byBuild.values());
     }
 
-    /// The build of a way back has run before, with the variables that a copy lacks. So only its file is in doubt. Behind an agent,
-    /// nothing but a start shows that.
+    /// A copy lacks the plugin's variables, so its start could hold up a rescue for nothing. Behind an agent, only a start shows
+    /// a wrong file.
     private Trial.Copy copyAtActive() {
-        return plan.choice().goesBack() && mayCheckFiles(plan)
+        return WayBackChecks.rescues(now, plan) && mayCheckFiles(plan)
                 ? Trial.Copy.CHECKS_FILE
                 : Trial.Copy.STARTS;
     }
 
     /// Returns true if nothing may delay the repair of a mount. One that is down only on standbys still has the others to lose.
-    private boolean isOut(Assessment.Assessed mount) {
+    static boolean isOut(Assessment.Assessed mount, ClusterSnapshot snapshot) {
         return mount.downEverywhere()
                 || snapshot.active().map(mount::downAt).orElseGet(mount::down);
     }
@@ -246,31 +273,10 @@ public final class TrialRule {
                 Stream.concat(first.standbys().stream(), next.standbys().stream())
                         .distinct()
                         .toList(),
+                first.required(),
                 first.withOwnAnswer(),
                 first.hasOptions() || next.hasOptions(),
                 first.mayCheckFile());
-    }
-
-    /// Lists the plan's standbys where a mount works, and to which a build is new. After a half-done move, the active node may run it already.
-    private List<PlannedNode> changing(PlannedMount mount, PluginBuild to) {
-        return plan.nodes().stream()
-                .filter(node -> node.role() != NodeRole.ACTIVE && !runsOlderServer(node))
-                .filter(node -> {
-                    ExternalMounts.Row row = rows.get(new Place(node.asked(), plan.locate(mount)));
-                    return row == null
-                            ? mount.changes()
-                            : row.down().isEmpty() && !row.running().equals(to);
-                })
-                .toList();
-    }
-
-    /// During a server upgrade, the plan's traits are only those of the active node. The question can disturb an older standby.
-    private boolean runsOlderServer(PlannedNode standby) {
-        return snapshot.nodes().known().orElse(List.of()).stream()
-                .filter(node -> node.name().equals(standby.name()))
-                .map(node ->
-                        TraitsTable.of(plan.traits().product(), ServerVersion.of(node.version())))
-                .anyMatch(traits -> !traits.standbysCanCrash());
     }
 
     /// Returns true if the mount would stay down after a failed start, because its present build can't start again.
@@ -310,11 +316,9 @@ public final class TrialRule {
     }
 
     /// Returns why the standbys can't be asked, as a clause.
-    private Optional<String> obstacleToQuestion(Trial trial) {
-        Optional<String> ofToken =
-                obstacleOfToken(rights -> rights.lackingToAsk(trial.change().type()));
-        if (ofToken.isEmpty()
-                && trial.standbys().stream().allMatch(node -> node.unseen() != null)) {
+    private Optional<String> obstacleToQuestion(PluginChange build, List<PlannedNode> standbys) {
+        Optional<String> ofToken = obstacleOfToken(rights -> rights.lackingToAsk(build.type()));
+        if (ofToken.isEmpty() && standbys.stream().allMatch(node -> node.unseen() != null)) {
             return Optional.of("Reseat can’t ask the standbys from here");
         }
         return ofToken;

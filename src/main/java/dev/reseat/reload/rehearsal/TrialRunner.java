@@ -145,7 +145,7 @@ public final class TrialRunner {
     /// Gives a trial its entry in the history. Returns empty if that can't be written, so that nothing was sent.
     private Optional<TrialResult> recorded(
             ReloadPlan plan, Trial trial, TemporaryMount mount, Supplier<TrialResult> work) {
-        List<PlannedNode> nodes = withActive(plan.nodes());
+        List<PlannedNode> nodes = withActive(plan.reached());
         try (RehearsalLog log =
                 new RehearsalLog(records, clock, plan, trial.change(), mount, nodes)) {
             TrialResult result = work.get();

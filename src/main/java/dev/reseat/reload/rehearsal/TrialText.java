@@ -4,6 +4,7 @@ import dev.reseat.reload.Check;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Verdict;
+import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
 import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
 import dev.reseat.reload.rehearsal.RehearsalResult.Outcome;
@@ -26,7 +27,8 @@ public final class TrialText {
     /// Names trials and their requests.
     ///
     /// @param active the node that gets the copies
-    public static List<Check> planned(List<Trial> trials, PlannedNode active) {
+    /// @param batch true for a batch token
+    public static List<Check> planned(List<Trial> trials, PlannedNode active, boolean batch) {
         List<Check> notes = new ArrayList<>();
         List<String> files = new ArrayList<>();
         for (Trial trial : trials) {
@@ -34,7 +36,7 @@ public final class TrialText {
                 files.add(trial.change().fullName());
             }
             if (!trial.onlyChecksFile()) {
-                notes.add(start(trial, active));
+                notes.add(start(trial, active, batch));
             }
         }
         if (!files.isEmpty()) {
@@ -50,13 +52,21 @@ public final class TrialText {
         return notes;
     }
 
-    private static Check start(Trial trial, PlannedNode active) {
+    private static Check start(Trial trial, PlannedNode active, boolean batch) {
         String build = trial.change().label();
         List<String> standbys =
                 trial.standbys().stream()
                         .filter(node -> node.unseen() == null)
                         .map(PlannedNode::name)
                         .toList();
+        if (batch && !standbys.isEmpty()) {
+            String text =
+                    "A batch token can’t ask %s to start %s."
+                            .formatted(Plurals.some(standbys), build);
+            String instead = trial.mayCheckFile() ? " Reseat first checks its file there." : "";
+            return new Check(
+                    Check.Level.NOTE, Check.Code.TRIED_FIRST, standbys, text + instead, "");
+        }
         String text =
                 trial.standbys().isEmpty()
                         ? "Reseat first asks %s to start %s, and stops if that fails. It registers a copy with %s, and removes that. Clients such as kv get wait meanwhile."
@@ -79,6 +89,45 @@ public final class TrialText {
     public static Check untried(Trial trial, String why) {
         return open(
                 "Reseat doesn’t try %s first, because %s.".formatted(trial.change().label(), why));
+    }
+
+    /// Says that standbys start a build at once, although no trial has started it there.
+    ///
+    /// @param why a clause; empty if another check tells that
+    static Check clusterMayStop(
+            PluginChange build,
+            List<PlannedNode> standbys,
+            Optional<String> why,
+            boolean needsOverride) {
+        List<String> names = standbys.stream().map(PlannedNode::name).toList();
+        String text =
+                "The whole cluster can stop: all standbys start %s at once, and if it fails there, one write to its mount crashes them. No trial shows that it starts on %s%s."
+                        .formatted(
+                                build.label(),
+                                Plurals.some(names),
+                                why.map(", because "::concat).orElse(""));
+        return new Check(
+                Check.Level.WARNING,
+                text,
+                needsOverride,
+                null,
+                "",
+                Check.Code.CLUSTER_MAY_STOP,
+                names);
+    }
+
+    /// Returns that check if a trial hasn't started its build on each standby that is required.
+    ///
+    /// @param findings none if the trial was skipped
+    public static Optional<Check> clusterMayStop(Trial trial, List<Finding> findings) {
+        List<PlannedNode> open = new ArrayList<>(trial.required());
+        findings.stream()
+                .filter(f -> f.outcome() instanceof Starts)
+                .map(Finding::node)
+                .forEach(open::remove);
+        return open.isEmpty()
+                ? Optional.empty()
+                : Optional.of(clusterMayStop(trial.change(), open, Optional.empty(), true));
     }
 
     /// Says that a build isn't started, because the user has accepted that it fails without its variables.
@@ -156,7 +205,7 @@ public final class TrialText {
     /// Each path has a name that no other trial uses, so it finds the request in an audit log.
     private static Check request(TrialResult.Request request, TrialResult result, ReloadPlan plan) {
         String node =
-                plan.nodes().stream()
+                plan.reached().stream()
                         .filter(n -> n.asked().equals(request.node()))
                         .map(PlannedNode::name)
                         .findFirst()

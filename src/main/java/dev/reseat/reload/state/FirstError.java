@@ -46,6 +46,11 @@ public record FirstError(List<PlannedMount> mounts, String node, String words) {
         return new FirstError(mounts, node, failed.words().strip());
     }
 
+    /// Quotes it, as a sentence.
+    public String answered() {
+        return node + " answered: " + OneLine.asSentence(words);
+    }
+
     /// Returns true if a text quotes it.
     public boolean isIn(String text) {
         return OneLine.ofError(text).contains(OneLine.ofError(words));

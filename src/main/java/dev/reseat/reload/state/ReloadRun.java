@@ -161,6 +161,11 @@ public final class ReloadRun {
         return nodes;
     }
 
+    /// Returns [#nodes()], and then the standbys that follow them without cells.
+    public List<PlannedNode> reached() {
+        return Stream.concat(nodes.stream(), plan.followers().stream()).toList();
+    }
+
     /// A cell with its mount and node.
     public record Placed(CellRef place, PlannedMount mount, PlannedNode node, Cell cell) {
 

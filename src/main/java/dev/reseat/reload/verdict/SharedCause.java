@@ -59,7 +59,7 @@ public final class SharedCause {
                                         Plurals.some(mounts),
                                         Plurals.some(nodes),
                                         respond,
-                                        ReloadResults.sentence(cause)));
+                                        OneLine.asSentence(cause)));
             }
         });
         List<String> doubted =

@@ -15,6 +15,7 @@ import dev.reseat.reload.Verdict;
 import dev.reseat.reload.state.Cell;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.Damage;
+import dev.reseat.reload.state.FirstError;
 import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.StepFacts.FormerError;
@@ -22,6 +23,7 @@ import dev.reseat.reload.state.StepReports;
 import dev.reseat.reload.state.StepState;
 import dev.reseat.reload.state.UnconfirmedNodes;
 import dev.reseat.reload.state.UnnamedFailure;
+import dev.reseat.text.OneLine;
 import dev.reseat.text.Plurals;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.Probe;
@@ -305,6 +307,15 @@ final class VerdictSentences {
         return touched.stream().flatMap(p -> run.errorBeforeFailover(p).stream()).findFirst();
     }
 
+    /// Finds the error of a node that stopped before any of its cells could show that.
+    private Optional<FirstError> errorBeforeCrash() {
+        return FirstError.of(run)
+                .filter(error -> run.hasStopped(error.node()))
+                .filter(error ->
+                        touched.stream()
+                                .noneMatch(p -> error.isIn(run.cells().at(p).state().detail())));
+    }
+
     /// Says first what wasn't seen.
     String unconfirmed() {
         String first = whyUnconfirmed();
@@ -492,8 +503,9 @@ final class VerdictSentences {
         List<Remark> lines = new ArrayList<>();
         Consumer<String> other = text -> lines.add(Remark.other(text));
         errorBeforeFailover()
-                .map(e -> e.node().name() + " answered: " + ReloadResults.sentence(e.words()))
+                .map(e -> e.node().name() + " answered: " + OneLine.asSentence(e.words()))
                 .ifPresent(other);
+        errorBeforeCrash().map(FirstError::answered).ifPresent(other);
         NotReloadedSentences.of(run)
                 .forEach(text -> lines.add(new Remark(Topic.NOT_RELOADED, text)));
         lines.add(new Remark(Topic.LEFTOVERS, PendingVersions.of(run).sentences()));

@@ -214,7 +214,6 @@ public final class Verdicts {
         return plan.choice().scope() == ReloadScope.GLOBAL
                 && plan.traits().othersRunPlugins()
                 && plan.nodes().size() > 1
-                && !plan.traits().hazards().localSpreads()
                 && (does == ServerTraits.GlobalScope.IGNORED
                         || does == ServerTraits.GlobalScope.ANSWERED_WITHOUT_DOING);
     }

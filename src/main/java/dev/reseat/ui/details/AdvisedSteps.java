@@ -9,7 +9,6 @@ import dev.reseat.reload.memory.FollowUp;
 import dev.reseat.reload.memory.NextConnectionMove;
 import dev.reseat.reload.memory.NextStep;
 import dev.reseat.reload.memory.NextStep.Kind;
-import dev.reseat.reload.memory.WayBack;
 import dev.reseat.text.Plurals;
 import dev.reseat.ui.kit.card.Action;
 import dev.reseat.ui.kit.card.Card;
@@ -19,7 +18,6 @@ import dev.reseat.ui.text.Messages;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.Assessment.Assessed;
-import dev.reseat.vault.snapshot.NextStart;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -33,10 +31,8 @@ import java.util.stream.Stream;
 /// Shows the advice for the mounts of an item as lines and buttons. Decides nothing.
 ///
 /// @param own the mounts of the item that need attention
-/// @param movesOn true if a version isn't in the catalog, so that the way out may lead to a newer one
 /// @param ofAll true if all mounts of the item need attention
-record AdvisedSteps(
-        NextSteps steps, Assessment now, Set<MountPath> own, boolean movesOn, boolean ofAll) {
+record AdvisedSteps(NextSteps steps, Assessment now, Set<MountPath> own, boolean ofAll) {
 
     /// Limits the buttons. The run's page has all steps.
     private static final int BUTTONS = 3;
@@ -52,14 +48,10 @@ record AdvisedSteps(
         List<MountPath> asked =
                 paths.isEmpty() ? mounts.stream().map(a -> a.mount().path()).toList() : paths;
         Optional<MountAdvice> advice = source.about(now, asked).stream().findFirst();
-        boolean movesOn =
-                advice.flatMap(MountAdvice::series).map(WayBack::moved).orElse(List.of()).isEmpty()
-                        && mounts.stream().anyMatch(a -> a.next() instanceof NextStart.NoRow);
         return new AdvisedSteps(
                 advice.map(MountAdvice::steps).orElse(NextSteps.NONE),
                 now,
                 Set.copyOf(paths),
-                movesOn,
                 paths.size() == mounts.size());
     }
 
@@ -215,8 +207,10 @@ record AdvisedSteps(
         if (version == null) {
             return Messages.text("reload.next.unpin", where);
         }
+        boolean movesOn = step.movesOn(now);
         if (!own.containsAll(step.mounts())) {
-            return Messages.text("reload.next.goBack", version, where);
+            return Messages.text(
+                    movesOn ? "reload.next.move" : "reload.next.goBack", version, where);
         }
         return Messages.text(movesOn ? "details.successor" : "details.goBack", version);
     }

@@ -14,13 +14,15 @@ import org.jspecify.annotations.Nullable;
 /// @param usesLeft remaining requests; 0 means unlimited. Every read uses one, so Reseat warns about limited tokens
 /// @param namespace the one that has issued it
 /// @param path the request that has issued it, such as `auth/userpass/login/ann`; empty if unknown
+/// @param batch true for a batch token, which has no cubbyhole
 public record TokenFacts(
         String displayName,
         List<String> policies,
         @Nullable Instant expires,
         int usesLeft,
         Namespace namespace,
-        String path) {
+        String path,
+        boolean batch) {
     public TokenFacts {
         policies = List.copyOf(policies);
     }

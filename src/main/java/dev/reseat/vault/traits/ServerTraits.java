@@ -27,10 +27,11 @@ public record ServerTraits(
         boolean authByPath,
         int jsonStrings,
         Hazards hazards) {
+    /// See [#reloadsInParallel()].
+    public static final int PARALLEL_RELOADS = 32;
 
     /// Side effects of a reload on mounts and nodes that the request did not name.
     ///
-    /// @param localSpreads a reload of the active node alone reaches the standbys too (OpenBao 2.7.0 and 2.7.1)
     /// @param failureRestartsNode a standby that can't reload one mount restarts its core, and with it every plugin
     ///     (OpenBao 2.7)
     /// @param revivedCannotSave a mount that was dead when its node was unsealed answers after a reload, but can't write
@@ -38,11 +39,8 @@ public record ServerTraits(
     /// @param standbyReloadsActive a standby that starts another binary makes the active node reload too (OpenBao 2.5 to
     ///     2.7.1)
     public record Hazards(
-            boolean localSpreads,
-            boolean failureRestartsNode,
-            boolean revivedCannotSave,
-            boolean standbyReloadsActive) {
-        public static final Hazards NONE = new Hazards(false, false, false, false);
+            boolean failureRestartsNode, boolean revivedCannotSave, boolean standbyReloadsActive) {
+        public static final Hazards NONE = new Hazards(false, false, false);
     }
 
     /// Effect of a cluster-wide reload request.
@@ -117,7 +115,13 @@ public record ServerTraits(
 
     /// Returns true if Reseat may say that a reload by name stops at the first mount that fails. No rule relies on that.
     public boolean knownToStopByName() {
-        return TraitsTable.knownToStopByName(product, version);
+        return known && !reloadsInParallel();
+    }
+
+    /// Returns true if one request reloads up to [#PARALLEL_RELOADS] mounts at once (Vault from 2.2). A client can revive a further mount
+    /// that waits for its turn. That mount's reload then ends the new process, and the request fails although all is well.
+    public boolean reloadsInParallel() {
+        return byName == ByName.CONTINUES_WARNS;
     }
 
     /// Returns true if the server is known to want `sudo` on `sys/mounts/auth/+/tune`, also for reading.
@@ -134,6 +138,11 @@ public record ServerTraits(
     /// then even if it works, so such a restart is no sign of a failure.
     public boolean changeRestartsStandbys() {
         return standbyLearnsTune && globalScope == GlobalScope.IGNORED;
+    }
+
+    /// Returns true if a node answers the reading of a catalog entry with an error where the file is missing.
+    public boolean tellsMissingFile() {
+        return TraitsTable.tellsMissingFile(product, version);
     }
 
     /// Returns true if the image of a `plugin` block can have a tag, and names its program itself.
@@ -170,13 +179,30 @@ public record ServerTraits(
 
     /// Returns true if each node can be reloaded by itself, so that a failure hurts only one.
     public boolean offersNodeByNode() {
-        return standbys == Standbys.ANSWER_FOR_THEMSELVES && !hazards.localSpreads();
+        return standbys == Standbys.ANSWER_FOR_THEMSELVES;
     }
 
-    /// Returns true if a failed reload leaves a mount down on a standby, so that a write crashes it (OpenBao from 2.7.2). A global reload
-    /// of a bad plugin can then stop the cluster, so these servers are reloaded node by node, the active one first.
-    public boolean standbysCanCrash() {
+    /// Returns true if a new build that doesn't start on a standby leaves its mount down there, so that a write crashes that node
+    /// (OpenBao from 2.6.3).
+    public boolean newBuildCanCrashStandby() {
+        return offersNodeByNode() && standbyLearnsTune;
+    }
+
+    /// Returns true if any failed reload does that, also one of the same build (OpenBao from 2.7.2).
+    public boolean reloadCanCrashStandby() {
+        return offersNodeByNode() && afterFailure == AfterFailure.STAYS_DEAD;
+    }
+
+    /// Returns true if external plugins are reloaded node by node in place of a global reload, the active one first (OpenBao from 2.7.2).
+    /// Older standbys either learn no new version, or start it before their turn.
+    public boolean nodesTakeTurns() {
         return offersNodeByNode() && globalScope == GlobalScope.EVERY_NODE;
+    }
+
+    /// Returns true if a standby starts a build for a request to mount it, and keeps nothing of that. Observed with OpenBao 2.6.6 and
+    /// later. The request can disturb a standby before 2.6.3.
+    public boolean standbysTryBuilds() {
+        return offersNodeByNode() && standbyLearnsTune;
     }
 
     /// Returns true if a write to a mount can crash a standby on which that is down. Before OpenBao 2.7, that is known only for a mount
@@ -191,6 +217,11 @@ public record ServerTraits(
     /// Returns what product and version suggest, whatever the standbys have been seen to do.
     public ServerTraits byVersion() {
         return TraitsTable.of(product, version);
+    }
+
+    /// Returns those of another node, which may run another version during a server upgrade.
+    public ServerTraits ofNode(String nodeVersion) {
+        return TraitsTable.of(product, ServerVersion.of(nodeVersion));
     }
 
     /// Returns a copy for a server whose standbys behave differently than its version suggests, for example with

@@ -48,17 +48,14 @@ public final class TraitsTable {
         };
     }
 
-    /// Observed with Vault 2.0.1 and 2.2.3, and OpenBao up to 2.7.4. The release that changed it is from the source code.
-    static boolean knownToStopByName(Product product, ServerVersion version) {
-        return !version.hidden()
-                && (product == Product.OPENBAO
-                        ? version.compareTo(BAO_END) < 0
-                        : !version.atLeast(2, 2, 0));
-    }
-
     /// Observed with Vault 2.0.1 and 2.2.3. The release that changed it is from the changelog.
     static boolean authTuneNeedsSudo(Product product, ServerVersion version) {
         return product != Product.OPENBAO && version.atLeast(2, 2, 0);
+    }
+
+    /// Observed with OpenBao 2.6.2, 2.6.6 and 2.7. The release that changed it is from the source code.
+    static boolean tellsMissingFile(Product product, ServerVersion version) {
+        return product == Product.OPENBAO && (version.hidden() || version.atLeast(2, 6, 3));
     }
 
     /// Observed with OpenBao 2.7.2.
@@ -100,10 +97,10 @@ public final class TraitsTable {
                 /* namespaces= */ enterprise,
                 /* authByPath= */ like.atLeast(1, 11, 0),
                 /* jsonStrings= */ 0,
-                new Hazards(false, false, revivedCannotSave, false));
+                new Hazards(false, revivedCannotSave, false));
     }
 
-    /// Recorded with 2.4.4, 2.5.5, 2.6.1, 2.7.2 and 2.7.4. Observed without a recording: 2.0.3, 2.2.2, 2.6.6 and 2.7.1. The rest
+    /// Recorded with 2.4.4, 2.5.5, 2.6.1, 2.7.2 and 2.7.4. Observed without a recording: 2.0.3, 2.2.2, 2.6.6, 2.7.0 and 2.7.1. The rest
     /// is from the source code.
     ///
     /// @param like the version whose behavior is expected
@@ -125,6 +122,6 @@ public final class TraitsTable {
                 /* namespaces= */ like.atLeast(2, 3, 0),
                 /* authByPath= */ true,
                 /* jsonStrings= */ like.atLeast(2, 4, 0) ? 1000 : 0,
-                new Hazards(from27 && !from272, from27, !from27, from25 && !from272));
+                new Hazards(from27, !from27, from25 && !from272));
     }
 }

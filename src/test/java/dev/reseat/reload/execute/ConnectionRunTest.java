@@ -370,7 +370,8 @@ class ConnectionRunTest {
                                     null,
                                     left.getAndSet(uses),
                                     Namespace.ROOT,
-                                    "")));
+                                    "",
+                                    false)));
 
             stage.run(cluster, plan);
 

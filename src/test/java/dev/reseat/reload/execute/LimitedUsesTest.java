@@ -39,7 +39,8 @@ class LimitedUsesTest {
     private final SimulatedRun stage = new SimulatedRun();
 
     private static Part<TokenFacts> token(int uses) {
-        return Example.known(new TokenFacts("ann", List.of(), null, uses, Namespace.ROOT, ""));
+        return Example.known(
+                new TokenFacts("ann", List.of(), null, uses, Namespace.ROOT, "", false));
     }
 
     /// @param byBatch false to set both versions before the first reload, as the way back does

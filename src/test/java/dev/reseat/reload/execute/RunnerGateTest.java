@@ -212,7 +212,7 @@ class RunnerGateTest {
     void tokenThatTheServerAcceptsIsNotEndedByTheClockHere() throws Exception {
         ReloadPlan plan = global(1);
         TokenFacts endedByThisClock =
-                new TokenFacts("ann", List.of(), Example.START, 0, Namespace.ROOT, "");
+                new TokenFacts("ann", List.of(), Example.START, 0, Namespace.ROOT, "", false);
         ReloadRun run = stage.run(stage.cluster(plan).token(() -> known(endedByThisClock)), plan);
 
         assertEquals(Word.VERIFIED, word(run));

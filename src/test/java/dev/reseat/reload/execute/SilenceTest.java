@@ -40,8 +40,6 @@ import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.wave.Lanes;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -374,16 +372,6 @@ class SilenceTest {
         assertEquals(List.of("set docs-0/"), spreads.requests());
         assertEquals(1, Damage.of(run).at("bao-2"));
         assertFalse(verdict(run).confirmed());
-    }
-
-    @Test
-    void standbysGetTimeToStartTheSetVersionBeforeTheReload() throws Exception {
-        List<Duration> sent = new ArrayList<>();
-        move(
-                new LivingCluster(Example.BAO_2_6_6, 1, clock)
-                        .after(1, () -> sent.add(clock.elapsed()))
-                        .after(2, () -> sent.add(clock.elapsed())));
-        assertEquals(WaitTimes.FOR_STANDBYS, sent.getLast().minus(sent.getFirst()));
     }
 
     @Test

@@ -90,7 +90,8 @@ class CatalogGuardTest {
 
     @Test
     void aTokenWithLimitedUsesIsToldOfItsLimitAndNotOfRights() {
-        TokenFacts limited = new TokenFacts("ann", List.of("root"), null, 900, Namespace.ROOT, "");
+        TokenFacts limited =
+                new TokenFacts("ann", List.of("root"), null, 900, Namespace.ROOT, "", false);
         ClusterSnapshot snapshot =
                 Example.snapshot(BAO_2_7, List.of(), List.of())
                         .withCatalog(unread(SECOND))

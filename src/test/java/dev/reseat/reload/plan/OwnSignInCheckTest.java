@@ -32,7 +32,13 @@ class OwnSignInCheckTest {
         List<Mount> mounts = Stream.concat(Stream.of(reloaded), Stream.of(more)).toList();
         TokenFacts token =
                 new TokenFacts(
-                        "ann", List.of(), null, 0, new Namespace(namespace), "auth/corp/login/ann");
+                        "ann",
+                        List.of(),
+                        null,
+                        0,
+                        new Namespace(namespace),
+                        "auth/corp/login/ann",
+                        false);
         ClusterSnapshot now =
                 Example.snapshot(
                                 traits,

@@ -103,7 +103,13 @@ class PlanChecksTest {
         ClusterSnapshot snapshot = tuned(BAO_2_7);
         TokenFacts over =
                 new TokenFacts(
-                        "ann", List.of(), Example.START.minusSeconds(1), 0, Namespace.ROOT, "");
+                        "ann",
+                        List.of(),
+                        Example.START.minusSeconds(1),
+                        0,
+                        Namespace.ROOT,
+                        "",
+                        false);
         TokenFacts soon =
                 new TokenFacts(
                         "ann",
@@ -111,7 +117,8 @@ class PlanChecksTest {
                         Example.START.plus(Duration.ofSeconds(299)),
                         0,
                         Namespace.ROOT,
-                        "");
+                        "",
+                        false);
         TokenFacts later =
                 new TokenFacts(
                         "ann",
@@ -119,8 +126,9 @@ class PlanChecksTest {
                         Example.START.plus(Duration.ofMinutes(5)),
                         0,
                         Namespace.ROOT,
-                        "");
-        TokenFacts few = new TokenFacts("ann", List.of(), null, 7, Namespace.ROOT, "");
+                        "",
+                        false);
+        TokenFacts few = new TokenFacts("ann", List.of(), null, 7, Namespace.ROOT, "", false);
 
         assertSays(local(snapshot.withToken(known(over))), WARNING, Code.TOKEN_EXPIRES);
         assertSays(local(snapshot.withToken(known(soon))), WARNING, Code.TOKEN_EXPIRES);

@@ -863,7 +863,8 @@ class RehearsalTest {
     @Test
     void nothingIsCreatedOnStandbysThatALimitedTokenCannotCheck() {
         cluster.token(() ->
-                Example.known(new TokenFacts("ann", List.of(), null, 1000, Namespace.ROOT, "")));
+                Example.known(
+                        new TokenFacts("ann", List.of(), null, 1000, Namespace.ROOT, "", false)));
 
         assertEquals(3, rehearse().stream().filter(CannotTell.class::isInstance).count());
         assertEquals(List.of(), cluster.sends());

@@ -40,6 +40,7 @@ import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.plugins.TemporaryName;
 import dev.reseat.vault.snapshot.NodeRole;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -98,6 +99,7 @@ class TrialRequestsTest {
                 copy,
                 Optional.of("docs"),
                 standbys,
+                List.of(),
                 Set.copyOf(standbys),
                 hasOptions,
                 true);
@@ -217,6 +219,7 @@ class TrialRequestsTest {
                         Trial.Copy.NONE,
                         Optional.empty(),
                         standbys,
+                        List.of(),
                         Set.of(standbys.getFirst()),
                         false,
                         true);
@@ -417,6 +420,7 @@ class TrialRequestsTest {
                         Trial.Copy.NONE,
                         Optional.of("docs"),
                         standbys,
+                        List.of(),
                         Set.copyOf(standbys),
                         false,
                         mayCheckFile);
@@ -692,5 +696,35 @@ class TrialRequestsTest {
 
         assertEquals(nodes == 1, lines().contains("DELETE /v1/sys/mounts/x"));
         assertEquals(nodes == 1, kept.all().isEmpty());
+    }
+
+    /// An earlier trial of a build that hangs still holds the catalog's lock.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anEntryThatCannotBeReadInTimeIsAStartWithoutAnAnswer(boolean byGateway) {
+        VaultFailure why =
+                byGateway
+                        ? new VaultFailure.NotVault(Example.tried(), 504, "")
+                        : new VaultFailure.TimedOut(Example.tried(), Duration.ofSeconds(10));
+        cluster.programs((_, _) -> new Part.Unreadable<>(why));
+
+        List<Check> checks = checks(Trial.Copy.STARTS, false);
+
+        assertTrue(
+                checks.getFirst().fails() && checks.getFirst().text().contains("may hang"),
+                checks::toString);
+        assertEquals(List.of(), lines());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Unrecognized remote plugin message, true", "checksums did not match, false"})
+    void aProgramThatEndsAtOnceOnAStandbyGetsTheHintAtItsVariables(String words, boolean hint) {
+        lastStandbyAnswers(REDIRECT, failed(words));
+        TrialResult result = run(trial(Trial.Copy.NONE, plan.nodes().subList(1, 3), false));
+
+        TrialFailure failure = TrialFailure.of(result, plan).getFirst();
+
+        assertEquals(hint, failure.steps().toString().contains("needs variables"));
+        assertFalse(failure.unclear());
     }
 }

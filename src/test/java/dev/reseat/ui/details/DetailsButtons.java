@@ -21,6 +21,8 @@ public final class DetailsButtons implements DetailsActions, DetailsHost {
     private final List<FollowUp> steps = new ArrayList<>();
     private Optional<FollowUp> blue = Optional.empty();
 
+    private String blueText = "";
+
     private DetailsButtons() {}
 
     public static DetailsButtons of(Assessment now, MountPath mount, AdviceSource advice) {
@@ -32,9 +34,15 @@ public final class DetailsButtons implements DetailsActions, DetailsHost {
             action.run().run();
             if (action.kind() == Action.Kind.RECOMMENDED) {
                 buttons.blue = Optional.of(buttons.steps.getLast());
+                buttons.blueText = action.text();
             }
         }
         return buttons;
+    }
+
+    /// The words of the blue button.
+    public String blueText() {
+        return blueText;
     }
 
     public List<FollowUp> steps() {

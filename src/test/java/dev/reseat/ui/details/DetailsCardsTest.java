@@ -178,7 +178,13 @@ class DetailsCardsTest extends DetailsSetup {
                         .withToken(
                                 new Part.Known<>(
                                         new TokenFacts(
-                                                "alex", List.of("p"), null, 7, Namespace.ROOT, ""),
+                                                "alex",
+                                                List.of("p"),
+                                                null,
+                                                7,
+                                                Namespace.ROOT,
+                                                "",
+                                                false),
                                         SampleCluster.READ));
 
         assertTrue(

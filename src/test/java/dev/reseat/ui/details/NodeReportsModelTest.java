@@ -128,7 +128,13 @@ class NodeReportsModelTest extends DetailsSetup {
                         .withToken(
                                 new Part.Known<>(
                                         new TokenFacts(
-                                                "alex", List.of("p"), null, 7, Namespace.ROOT, ""),
+                                                "alex",
+                                                List.of("p"),
+                                                null,
+                                                7,
+                                                Namespace.ROOT,
+                                                "",
+                                                false),
                                         SampleCluster.READ));
         snapshots.publish(counted);
         opening.open(CORP);

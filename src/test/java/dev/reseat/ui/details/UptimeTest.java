@@ -90,7 +90,7 @@ class UptimeTest extends DetailsSetup {
 
     private static Part<TokenFacts> withFewUses() {
         return new Part.Known<>(
-                new TokenFacts("operator", List.of(), null, 5, Namespace.ROOT, ""),
+                new TokenFacts("operator", List.of(), null, 5, Namespace.ROOT, "", false),
                 SampleCluster.READ);
     }
 

@@ -159,7 +159,13 @@ class LiveModelTest {
                         .withToken(
                                 new Part.Known<>(
                                         new TokenFacts(
-                                                "alex", List.of(), null, 7, Namespace.ROOT, ""),
+                                                "alex",
+                                                List.of(),
+                                                null,
+                                                7,
+                                                Namespace.ROOT,
+                                                "",
+                                                false),
                                         SampleCluster.READ)));
         pass(600);
         assertEquals(List.of(), asked);

@@ -45,7 +45,8 @@ class AtStakePicturesTest {
                                 SampleCluster.CORP_OLD)
                         .withDown("backend is nil");
         TokenFacts token =
-                new TokenFacts("ann", List.of(), null, 0, full.namespace(), "auth/corp/login");
+                new TokenFacts(
+                        "ann", List.of(), null, 0, full.namespace(), "auth/corp/login", false);
         window.cluster.issued(Optional::empty);
         window.show(
                 full.withToken(Example.known(token))

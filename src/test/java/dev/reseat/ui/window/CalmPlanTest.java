@@ -93,7 +93,7 @@ class CalmPlanTest {
             SampleWindow window = usual(traits);
             ScrollPane scroll = (ScrollPane) node(window, "#reload-scroll");
             assertEquals(
-                    traits.standbysCanCrash(),
+                    traits.nodesTakeTurns(),
                     node(window, "#reload-risks") == null,
                     "node by node has no risk");
             assertTrue(

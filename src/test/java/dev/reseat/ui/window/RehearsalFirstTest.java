@@ -426,4 +426,30 @@ class RehearsalFirstTest {
             assertTrue(window.plan().says(Check.Code.WAY_BACK));
         });
     }
+
+    @Test
+    void whereAllStandbysStartAtOnceATrialWithoutAResultAsksBeforeItGoesOn() {
+        Toolkit.run(() -> {
+            SampleWindow window =
+                    plan(
+                            setBack("docs-2")
+                                    .withTraits(Example.BAO_2_7_1)
+                                    .withRights(Example.known(Trials.all())));
+            window.runs.trying(Trials.of(window.plan(), _ -> new CannotTell("it didn’t answer")));
+            window.press("#reload-review").arrange();
+            window.press("#reload-confirm-send").arrange();
+            assertEquals(List.of(), window.runs.started());
+            assertTrue(says(window, "#reload-trial-failed", "has no result"));
+            assertTrue(says(window, "#reload-trial-failed", "The whole cluster can stop"));
+
+            window.press("#reload-trial-anyway").arrange();
+            window.press("#reload-confirm-send").arrange();
+
+            assertEquals(
+                    1,
+                    window.runs.started().getFirst().checks().stream()
+                            .filter(Check::untriedOnStandbys)
+                            .count());
+        });
+    }
 }

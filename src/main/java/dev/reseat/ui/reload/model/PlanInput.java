@@ -39,7 +39,7 @@ record PlanInput(
     /// @param number increases with each request
     /// @param wholePlugin the plugin whose mounts are exactly the selected ones
     /// @param alarming as in [Session#alarming]
-    /// @param needsAllNodes true if it may go node by node
+    /// @param needsAllNodes true if it may go node by node, or spreads
     /// @param along the move that also has the mounts which the plan would leave down
     record Planned(
             long number,
@@ -72,11 +72,13 @@ record PlanInput(
                                 to.byBatch(),
                                 to.pinning(),
                                 earlier);
-        boolean needsAllNodes =
-                change.isEmpty()
-                        && Scope.mayGoNodeByNode(now, target, to.version(), scope, nodes.size());
         ReloadPlan draft =
                 session.draft(now, scope.isEmpty() ? Scope.byDefault(choice, now) : choice);
+        boolean needsAllNodes =
+                draft.spreads()
+                        || (change.isEmpty()
+                                && Scope.mayGoNodeByNode(
+                                        now, target, to.version(), scope, nodes.size()));
         ReloadPlan plan = needsAllNodes ? session.untilNodesSettle(draft, now) : draft;
         return new Planned(
                 number,

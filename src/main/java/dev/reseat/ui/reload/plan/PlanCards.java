@@ -189,6 +189,9 @@ public final class PlanCards {
             String again,
             boolean alarming,
             Runnable anyway) {
+        if (failures.isEmpty()) {
+            return openTrial(tried, again, anyway);
+        }
         Card card =
                 Card.framed(
                         "reload-trial-failed", Tone.DANGER, Messages.text("reload.trial.failed"));
@@ -221,6 +224,23 @@ public final class PlanCards {
                         Action.plain(
                                 "reload-trial-anyway",
                                 Messages.text("reload.review", label),
+                                anyway));
+    }
+
+    /// Returns the card for a trial that hasn't failed, but hasn't started its build on each standby either.
+    private static Card openTrial(ReloadPlan tried, String again, Runnable anyway) {
+        List<Check> open =
+                tried.checks().stream().filter(c -> c.code() == Check.Code.TRIAL_OPEN).toList();
+        List<Check> risks = tried.checks().stream().filter(Check::untriedOnStandbys).toList();
+        return Card.framed("reload-trial-failed", Tone.DANGER, Messages.text("reload.trial.open"))
+                .with(lines(open, c -> TextLine.plain(c.text())))
+                .with(lines(risks, c -> TextLine.plain(c.text())))
+                .with(TextLine.plain(Messages.text("reload.trial.open.next", again)))
+                .with(
+                        Action.plain(
+                                "reload-trial-anyway",
+                                Messages.text(
+                                        "reload.review", Messages.text("reload.action.anyway")),
                                 anyway));
     }
 

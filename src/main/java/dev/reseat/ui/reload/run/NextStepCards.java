@@ -335,8 +335,14 @@ final class NextStepCards {
             case GO_BACK ->
                     step.version() == null
                             ? Messages.text("reload.next.unpin", where(step))
-                            : Messages.text("reload.next.goBack", version(step), where(step));
+                            : Messages.text(backKey(step), version(step), where(step));
             case STEP_DOWN -> Messages.text("reload.next.stepDown", step.nodes().getFirst().name());
         };
+    }
+
+    private String backKey(NextStep step) {
+        return now.cluster().filter(step::movesOn).isPresent()
+                ? "reload.next.move"
+                : "reload.next.goBack";
     }
 }

@@ -43,7 +43,8 @@ class KeepTokenModelTest {
                                                 null,
                                                 0,
                                                 Namespace.ROOT,
-                                                "auth/corp/login")))
+                                                "auth/corp/login",
+                                                false)))
                         .withExternal(Example.known(Example.external(row)));
         FakeCluster cluster = new FakeCluster(now);
         desk.snapshots.publish(now);

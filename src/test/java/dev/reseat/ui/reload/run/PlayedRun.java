@@ -217,7 +217,7 @@ record PlayedRun(
         ReloadTarget engine = new ReloadTarget.OfMounts(List.of(LivingCluster.ENGINE));
         List<NodeAddress> nodes =
                 Example.threeNodes().stream()
-                        .filter(n -> n.active() || traits.standbysCanCrash())
+                        .filter(n -> n.active() || traits.nodesTakeTurns())
                         .map(Node::asked)
                         .toList();
         String version = Plans.NEW.version();

@@ -1,4 +1,4 @@
-package dev.reseat.reload.execute;
+package dev.reseat.reload.state;
 
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
@@ -13,13 +13,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The mounts of other plugins that were down before a run, and so are no result of it.
-final class OlderOutages {
+/// The mounts of other plugins that were down before a run, and so are no result of it. Pure.
+public final class OlderOutages {
     private final Map<MountLocation, Set<NodeAddress>> nodes = new HashMap<>();
     private final boolean followsActive;
 
     /// @param down as read before the run began
-    OlderOutages(ReloadPlan plan, List<ExternalMounts.Row> down) {
+    public OlderOutages(ReloadPlan plan, List<ExternalMounts.Row> down) {
         this.followsActive = plan.followsActive();
         if (plan.stepsDown()) {
             // The next active node starts every mount, so each is a result.
@@ -35,7 +35,7 @@ final class OlderOutages {
     }
 
     /// Where only the active node runs plugins, an outage stays the same after a failover.
-    boolean has(MountLocation mount, PlannedNode node) {
+    public boolean has(MountLocation mount, PlannedNode node) {
         Set<NodeAddress> at = nodes.get(mount);
         return at != null && (followsActive || at.contains(node.asked()));
     }

@@ -1,0 +1,139 @@
+package dev.reseat.reload.plan;
+
+import dev.reseat.reload.Check;
+import dev.reseat.reload.Check.Code;
+import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.RiskKind;
+import dev.reseat.reload.StartEvidence;
+import dev.reseat.reload.Step;
+import dev.reseat.text.Plurals;
+import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.Plugin;
+import dev.reseat.vault.snapshot.Assessment;
+import dev.reseat.vault.snapshot.ClusterSnapshot;
+import dev.reseat.vault.snapshot.ExternalMounts.Row;
+import dev.reseat.vault.snapshot.NextStart;
+import dev.reseat.vault.snapshot.NodeRole;
+import dev.reseat.vault.snapshot.ProcessKey;
+import dev.reseat.vault.snapshot.SharedFiles;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// Finds the mounts that work on a standby only until it restarts its core, as a plan that spreads makes it do. Such a mount is down on
+/// all standbys at once, however well the new build starts (seen on OpenBao 2.6.6 and 2.7.1).
+final class CoreRestartChecks {
+    private final Assessment now;
+    private final ReloadPlan plan;
+    private final StartEvidence evidence;
+
+    /// @param why a clause
+    /// @param cure a clause
+    private record Obstacle(String why, String cure) {}
+
+    CoreRestartChecks(Assessment now, ReloadPlan plan, StartEvidence evidence) {
+        this.now = now;
+        this.plan = plan;
+        this.evidence = evidence;
+    }
+
+    void addTo(CheckList found) {
+        if (!plan.spreadsToStandbys()) {
+            return;
+        }
+        List<PluginChange> started = PluginChange.of(plan);
+        Map<NextStart, Optional<Obstacle>> byBuild = new HashMap<>();
+        Map<Obstacle, List<String>> mounts = new LinkedHashMap<>();
+        restarted()
+                .forEach((mount, next) ->
+                        byBuild.computeIfAbsent(next, _ -> obstacle(next, started))
+                                .ifPresent(obstacle ->
+                                        mounts.computeIfAbsent(obstacle, _ -> new ArrayList<>())
+                                                .add(mount.seenFrom(now.snapshot().namespace()))));
+        mounts.forEach((obstacle, names) -> {
+            String text =
+                    "The whole cluster can stop: the standbys restart all their plugins at this change, and %s may stay down there, because %s. One write then crashes them. First %s, or pause the clients that write to %s."
+                            .formatted(
+                                    Plurals.some(names),
+                                    obstacle.why(),
+                                    obstacle.cure(),
+                                    names.size() == 1 ? "that mount" : "these mounts");
+            found.warn(RiskKind.CLUSTER_STOPS, Check.ofHarm(Code.STANDBY_MAY_RESTART, text, true));
+        });
+    }
+
+    /// Finds what each mount that works on a standby starts after the plan's first change. Only one mount has its new version by then.
+    private Map<MountLocation, NextStart> restarted() {
+        ClusterSnapshot snapshot = now.snapshot();
+        Set<NodeAddress> standbys =
+                plan.reached().stream()
+                        .filter(node -> node.role() != NodeRole.ACTIVE)
+                        .map(PlannedNode::asked)
+                        .collect(Collectors.toSet());
+        List<Row> rows = snapshot.external().rows();
+        // If no standby shows its mounts, those of the active node stand for them.
+        boolean seen = rows.stream().anyMatch(row -> standbys.contains(row.node()));
+        Map<MountLocation, NextStart> next = new TreeMap<>();
+        for (Row row : rows) {
+            if (row.down().isEmpty() && (!seen || standbys.contains(row.node()))) {
+                next.put(row.mount(), NextStart.of(row.asMount(), snapshot.catalog()));
+            }
+        }
+        if (!plan.steps().isEmpty() && plan.steps().getFirst() instanceof Step.SetVersion first) {
+            next.remove(plan.locate(plan.mounts().get(first.mount())));
+        }
+        return next;
+    }
+
+    private Optional<Obstacle> obstacle(NextStart next, List<PluginChange> started) {
+        if (next instanceof NextStart.NoRow none) {
+            return Optional.of(
+                    new Obstacle(
+                            none.missing() + " isn’t in the catalog",
+                            "register that version again"));
+        }
+        // The plan's own builds have their trial.
+        if (!(next instanceof NextStart.Row(Plugin row, _))
+                || started.stream()
+                        .anyMatch(build -> isOf(build, row) && build.to().equals(row.build()))) {
+            return Optional.empty();
+        }
+        List<String> lacking =
+                evidence
+                        .lacking()
+                        .getOrDefault(
+                                new ProcessKey(row.type(), row.name(), row.build().version()),
+                                List.of())
+                        .stream()
+                        .filter(node -> node.role() != NodeRole.ACTIVE)
+                        .map(PlannedNode::name)
+                        .toList();
+        if (!lacking.isEmpty()) {
+            return Optional.of(
+                    new Obstacle(
+                            "the program of %s is missing on %s"
+                                    .formatted(row.fullName(), Plurals.some(lacking)),
+                            "copy that program there"));
+        }
+        return started.stream()
+                .filter(build -> isOf(build, row))
+                .flatMap(build -> now.files().rival(row, build.to().version()).stream())
+                .findFirst()
+                .map(rival ->
+                        "%s needs the file of %s".formatted(rival.fullName(), row.build().label()))
+                .or(() -> now.files().doubt(row).map(SharedFiles.Doubt::why))
+                .map(why -> new Obstacle(why, "give each version a file of its own"));
+    }
+
+    private static boolean isOf(PluginChange build, Plugin row) {
+        return build.type() == row.type() && build.plugin().equals(row.name());
+    }
+}
