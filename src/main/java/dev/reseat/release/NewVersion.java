@@ -23,7 +23,13 @@ import java.util.stream.Stream;
 /// Fits a new version of a plugin to the versions that a cluster has. Pure.
 ///
 /// @param name the plugin's name in the catalog
-public record NewVersion(PluginType type, String name, Assessment cluster) {
+/// @param overwrittenFile the file of this plugin in which a trial has just found another build
+public record NewVersion(
+        PluginType type, String name, Assessment cluster, Optional<String> overwrittenFile) {
+    public NewVersion(PluginType type, String name, Assessment cluster) {
+        this(type, name, cluster, Optional.empty());
+    }
+
     /// A registered version and the name of its file.
     private record Old(String version, String file) {}
 
@@ -223,12 +229,14 @@ public record NewVersion(PluginType type, String name, Assessment cluster) {
                 .flatMap(c -> DeclaredVersion.of(form.block(), c));
     }
 
-    /// Proposes the file of a registered build's own entry, and otherwise [#fileName(Program, String)].
+    /// Proposes the file of a registered build's own entry, then an overwritten one, and otherwise [#fileName(Program, String)]. Under
+    /// another name, the overwritten version would pass for a way back.
     public String fileName(Program program, String version, Optional<InheritedSettings> inherited) {
         Optional<Plugin> same = registered(version, program.sha256());
         return inherited
                 .filter(old -> same.equals(Optional.of(old.from())) && !old.file().isEmpty())
                 .map(old -> FileNames.last(old.file()))
+                .or(() -> way() == EntrySource.API ? overwrittenFile : Optional.empty())
                 .orElseGet(() -> fileName(program, version));
     }
 

@@ -72,7 +72,9 @@ public record VersionSteps(NewVersion rules, VersionForm form, boolean inPods) {
     private List<Step> withFile(Step register) {
         Optional<Plugin> replaced = rules.replaced(form);
         List<Step> all = new ArrayList<>();
-        rules.entryWithSameFile(form).map(this::chooseAnotherFile).ifPresent(all::add);
+        if (!rules.overwrittenFile().equals(Optional.of(file()))) {
+            rules.entryWithSameFile(form).map(this::chooseAnotherFile).ifPresent(all::add);
+        }
         boolean overwrites = replaced.flatMap(rules::file).equals(Optional.of(file()));
         all.add(new Step(overwrites ? overwrite() : place()));
         if (inPods && overwrites) {
@@ -94,7 +96,7 @@ public record VersionSteps(NewVersion rules, VersionForm form, boolean inPods) {
 
     private Step chooseAnotherFile(Plugin entryWithSameFile) {
         return new Step(
-                "Choose another file name, unless %s may stop working: it uses %s too."
+                "Choose another file name, unless the old file is overwritten already. %s uses %s too, and can’t start from your file."
                         .formatted(entryWithSameFile.fullName(), file()));
     }
 

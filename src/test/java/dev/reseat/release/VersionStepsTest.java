@@ -14,6 +14,7 @@ import static dev.reseat.vault.plugins.EntrySource.DECLARED_IMAGE;
 import static dev.reseat.vault.plugins.EntrySource.REGISTERED_IMAGE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
@@ -316,5 +317,21 @@ class VersionStepsTest {
                 Release.read(List.of(file("SHA256SUMS", list).in(folder))).programs().getFirst();
         VersionForm form = with(rules.form(listed, "1.1.0", Optional.empty()), "", "corp/sso");
         assertInOrder(rules.problem(form, listed).orElseThrow(), "sha256 of the image");
+    }
+
+    @Test
+    void anOverwrittenFileKeepsItsNameAndNoStepOrdersAnother() throws ReleaseException {
+        NewVersion usual = after("v1.0.0", API, VAULT_1_20);
+        NewVersion refused =
+                new NewVersion(usual.type(), usual.name(), usual.cluster(), Optional.of("sso"));
+        VersionForm kept = form(refused, "1.1.0");
+
+        assertEquals("sso", kept.command());
+        assertFalse(steps(refused, kept, false).contains("another file name"));
+        assertNotEquals("sso", form(usual, "1.1.0").command());
+        assertInOrder(
+                steps(usual, kept, false),
+                "another file name",
+                "unless the old file is overwritten already");
     }
 }

@@ -173,7 +173,7 @@ record CatalogChangeChecks(Assessment assessment, CheckList found) {
             found.warn(
                     RiskKind.NO_WAY_BACK,
                     Code.SHARED_FILE,
-                    "%s %s the file %s too, %s Give the new file another name."
+                    "%s %s the file %s too, %s Give the new file another name, unless it has overwritten the old one already."
                             .formatted(
                                     Plurals.some(others.stream().map(Plugin::fullName).toList()),
                                     others.size() == 1 ? "uses" : "use",

@@ -44,14 +44,19 @@ record WindowPanelHost(WindowModel window, NewVersionModel newVersion) implement
     }
 
     @Override
-    public void register(ReloadTarget.OfPlugin plugin, Consumer<String> registered) {
+    public void register(
+            ReloadTarget.OfPlugin plugin,
+            Optional<String> overwrittenFile,
+            Consumer<String> registered) {
         newVersion.open(
-                plugin.type(),
-                plugin.name(),
-                version -> {
-                    registered.accept(version);
-                    window.readAgain();
-                });
+                new NewVersionModel.Subject(
+                        plugin.type(),
+                        plugin.name(),
+                        overwrittenFile,
+                        version -> {
+                            registered.accept(version);
+                            window.readAgain();
+                        }));
     }
 
     @Override

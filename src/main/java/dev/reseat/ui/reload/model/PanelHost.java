@@ -23,7 +23,12 @@ public interface PanelHost {
     void refresh();
 
     /// Registers a new version of a plugin, and passes it on.
-    void register(ReloadTarget.OfPlugin plugin, Consumer<String> registered);
+    ///
+    /// @param overwrittenFile the one for which the shown plan was refused
+    void register(
+            ReloadTarget.OfPlugin plugin,
+            Optional<String> overwrittenFile,
+            Consumer<String> registered);
 
     /// Creates the field for a test read that is tried on a mount, and saved for all mounts of its plugin.
     Node testRead(ObservableValue<MountPath> mount);

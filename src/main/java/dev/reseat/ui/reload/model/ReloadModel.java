@@ -246,6 +246,13 @@ public final class ReloadModel {
         return session.get().map(on -> on.trialFailures(plan)).orElse(List.of());
     }
 
+    /// Finds the file of a plugin in which the shown plan's trial has found another build.
+    public Optional<String> overwrittenFile(ReloadTarget.OfPlugin plugin) {
+        return state.get() instanceof ReloadState.Planning p
+                ? session.get().flatMap(on -> on.overwrittenFile(p.plan(), plugin))
+                : Optional.empty();
+    }
+
     /// Opens the confirmation of the shown plan, with the failures of its trial as a risk to accept.
     public void reviewDespiteTrial() {
         if (state.get() instanceof ReloadState.Planning p) {

@@ -83,7 +83,15 @@ public final class PlanView extends VBox {
         this.asked = host.addressQuestion();
         this.send = PanelWidgets.primary("reload-review", "", model::review);
         this.options =
-                new PlanOptionsView(model, new VersionOptionsView(model.options(), host::register));
+                new PlanOptionsView(
+                        model,
+                        new VersionOptionsView(
+                                model.options(),
+                                (plugin, registered) ->
+                                        host.register(
+                                                plugin,
+                                                model.overwrittenFile(plugin),
+                                                registered)));
         this.details = new Lazy<>(() -> new PlanDetails(model, host));
         this.fold = Fold.details("reload-details", details::get);
         VBox body = PanelWidgets.column("reload-body", mounts, options, notices, risks, fold);

@@ -72,8 +72,13 @@ public final class NewVersionModel {
 
     /// The plugin that gets a new version.
     ///
+    /// @param overwrittenFile as in [NewVersion]
     /// @param registered receives the version once it is in the catalog
-    public record Subject(PluginType type, String name, Consumer<String> registered) {}
+    public record Subject(
+            PluginType type,
+            String name,
+            Optional<String> overwrittenFile,
+            Consumer<String> registered) {}
 
     /// The settings that the form takes over.
     ///
@@ -118,7 +123,11 @@ public final class NewVersionModel {
     }
 
     public void open(PluginType type, String name, Consumer<String> registered) {
-        show(Optional.of(new Subject(type, name, registered)));
+        open(new Subject(type, name, Optional.empty(), registered));
+    }
+
+    public void open(Subject plugin) {
+        show(Optional.of(plugin));
     }
 
     /// Closes the dialog. A request that was sent goes on, and its result is in the history.
@@ -190,7 +199,11 @@ public final class NewVersionModel {
     Optional<NewVersion> rules() {
         return subject.get()
                 .flatMap(s ->
-                        shownProperty().get().map(now -> new NewVersion(s.type(), s.name(), now)));
+                        shownProperty()
+                                .get()
+                                .map(now ->
+                                        new NewVersion(
+                                                s.type(), s.name(), now, s.overwrittenFile())));
     }
 
     EntrySource way() {
