@@ -180,10 +180,7 @@ class KeychainModelTest {
         model.saved().keepSecret(true);
 
         assertFalse(model.form().keepSecret().get());
-        assertEquals(
-                "Reseat can’t use a keychain on this computer: it is locked. If you unlock it,"
-                        + " restart Reseat.",
-                problem());
+        assertEquals("Reseat can’t use a keychain on this computer: it is locked.", problem());
     }
 
     @Test
