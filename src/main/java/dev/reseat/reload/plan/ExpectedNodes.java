@@ -62,7 +62,7 @@ public final class ExpectedNodes {
                                         snapshot));
             }
         }
-        return followers;
+        return List.copyOf(followers);
     }
 
     /// Standbys pass every other change on to the active node.
