@@ -229,7 +229,11 @@ public final class PlanView extends VBox {
         PlanCards.failedBefore(plan, alarming, model.failures()).ifPresent(cards::add);
         PlanCards.stops(plan).ifPresent(cards::add);
         PlanCards.removal("reload-removal", plan).ifPresent(cards::add);
-        PlanCards.harm(plan).ifPresent(cards::add);
+        // A failure begins with its cause, which the cards of the nodes' answers have.
+        boolean causeFirst = plan.says(Check.Code.FAILS_ON_NODE);
+        if (!causeFirst) {
+            PlanCards.harm(plan).ifPresent(cards::add);
+        }
         PlanCards.stranded(plan, model.moveAlong(), model.recommendsMoveAlong())
                 .ifPresent(cards::add);
         if (plan.steps().isEmpty() && !plan.leftOut().isEmpty()) {
@@ -244,6 +248,9 @@ public final class PlanView extends VBox {
                         .filter(card -> failedTrial.isEmpty() || card.tone() != Tone.SUCCESS)
                         .toList();
         cards.addAll(tried);
+        if (causeFirst) {
+            PlanCards.harm(plan).ifPresent(cards::add);
+        }
         notices.show(cards, model.names());
         // The answer to a button of the footer comes into sight, unless that would move something
         // under the pointer.
