@@ -37,6 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// `c6ac3dab` has a restart with a ticket, a registration, a good move, and one that fails on a standby.
 /// `cfdb94ac` has a database engine's reload, a good and a failed trial, and three moves.
 /// `b2a93c1c` has the same kinds of run, whose reports name the checks of a file.
+/// `a03e86bb` has plain reloads and moves on OpenBao 2.7.1, where it took every reload to reach the standbys.
 class ReportsOfReleasesTest {
     private static final Path STORED = Path.of("src/test/resources/stored");
     private static final Pattern IN_UTC = Pattern.compile("[0-9-]{10} [0-9:]{8} \\+00:00");
@@ -95,7 +96,10 @@ class ReportsOfReleasesTest {
         "cfdb94ac, json, 6",
         "b2a93c1c, md, 7",
         "b2a93c1c, csv, 7",
-        "b2a93c1c, json, 7"
+        "b2a93c1c, json, 7",
+        "a03e86bb, md, 4",
+        "a03e86bb, csv, 4",
+        "a03e86bb, json, 4"
     })
     void reportsOfOldRunsKeepTheirFacts(String commit, String extension, int count)
             throws IOException {

@@ -420,6 +420,7 @@ class StoredByReleasesTest {
     /// Those of `c6ac3dab` have a restart with a ticket, a registration, and two moves whose choice is stored as `move`.
     /// Those of `cfdb94ac` have a good and a failed trial, which it stored as rehearsals, and two moves that skip theirs.
     /// Those of `b2a93c1c` have an engine's reload, two moves with their trials, and a move that overrides a failed one.
+    /// Those of `a03e86bb` are from OpenBao 2.7.1: two plain reloads, a good move, and an untried one that fails on a standby.
     /// Each release has itself ended all killed runs but the last.
     @ParameterizedTest
     @CsvSource({
@@ -438,7 +439,8 @@ class StoredByReleasesTest {
         "73dd1e07, 4, none",
         "c6ac3dab, 4, none",
         "cfdb94ac, 6, none",
-        "b2a93c1c, 7, none"
+        "b2a93c1c, 7, none",
+        "a03e86bb, 4, none"
     })
     void runsReadAsTheyDid(String commit, int count, String killed) throws IOException {
         CommandUser user = new CommandUser(written(commit).state());
