@@ -26,6 +26,10 @@ public record StartEvidence(
         return new StartEvidence(checks, start, missing, withoutFile, notPermitted);
     }
 
+    public List<PlannedNode> nodesLacking(ProcessKey version) {
+        return lacking.getOrDefault(version, List.of());
+    }
+
     public StartEvidence {
         checks = List.copyOf(checks);
         missing = List.copyOf(missing);

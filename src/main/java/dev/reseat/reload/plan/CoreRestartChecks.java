@@ -107,12 +107,7 @@ final class CoreRestartChecks {
             return Optional.empty();
         }
         List<String> lacking =
-                evidence
-                        .lacking()
-                        .getOrDefault(
-                                new ProcessKey(row.type(), row.name(), row.build().version()),
-                                List.of())
-                        .stream()
+                evidence.nodesLacking(ProcessKey.of(row)).stream()
                         .filter(node -> node.role() != NodeRole.ACTIVE)
                         .map(PlannedNode::name)
                         .toList();

@@ -164,11 +164,9 @@ record HarmChecks(Assessment assessment, ReloadPlan plan, CheckList found, Start
                 .filter(row -> row.down().isEmpty() && !own.contains(row.mount()))
                 .anyMatch(row ->
                         evidence
-                                .lacking()
-                                .getOrDefault(
+                                .nodesLacking(
                                         ProcessKey.of(
-                                                row.mount().path(), row.plugin(), row.running()),
-                                        List.of())
+                                                row.mount().path(), row.plugin(), row.running()))
                                 .stream()
                                 .anyMatch(n ->
                                         n.role() != NodeRole.ACTIVE

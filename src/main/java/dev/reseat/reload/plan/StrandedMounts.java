@@ -87,7 +87,7 @@ public final class StrandedMounts {
                     now);
             return;
         }
-        List<PlannedNode> lacking = evidence.lacking().getOrDefault(process, List.of());
+        List<PlannedNode> lacking = evidence.nodesLacking(process);
         if (!lacking.isEmpty()) {
             String nodes = Plurals.some(lacking.stream().map(PlannedNode::name).toList());
             List<Member> there =

@@ -82,12 +82,7 @@ public record SuccessorChecks(Assessment now) {
             return;
         }
         List<String> lacking =
-                evidence
-                        .lacking()
-                        .getOrDefault(
-                                new ProcessKey(row.type(), row.name(), row.build().version()),
-                                List.of())
-                        .stream()
+                evidence.nodesLacking(ProcessKey.of(row)).stream()
                         // The answers may be from before another node took over.
                         .filter(node ->
                                 new FailoverCandidates(now.snapshot())

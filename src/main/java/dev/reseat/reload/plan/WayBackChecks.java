@@ -184,8 +184,7 @@ public final class WayBackChecks {
         File file = File.UNREAD;
         if (losesFile(old, version)) {
             file = File.SHARED;
-        } else if (notPermitted.contains(
-                new ProcessKey(old.type(), old.name(), old.build().version()))) {
+        } else if (notPermitted.contains(ProcessKey.of(old))) {
             file = File.NOT_PERMITTED;
         } else if (old.builtin()
                 || (wasRead(old)

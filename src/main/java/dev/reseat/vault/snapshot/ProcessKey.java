@@ -1,6 +1,7 @@
 package dev.reseat.vault.snapshot;
 
 import dev.reseat.vault.plugins.MountPath;
+import dev.reseat.vault.plugins.Plugin;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.traits.ServerTraits;
@@ -17,6 +18,11 @@ public record ProcessKey(PluginType type, String plugin, String version) {
     /// Returns the process that a mount joins when it starts a build.
     public static ProcessKey of(MountPath mount, String plugin, PluginBuild build) {
         return new ProcessKey(mount.type(), plugin, build.version());
+    }
+
+    /// Returns the process that runs an entry of the catalog.
+    public static ProcessKey of(Plugin entry) {
+        return new ProcessKey(entry.type(), entry.name(), entry.build().version());
     }
 
     /// Finds the process that a mount holds. A builtin has none, and neither has a mount that stays dead after a failed reload.
