@@ -27,7 +27,8 @@ public final class ServerFacts {
             return Product.VAULT_ENTERPRISE;
         }
         // OpenBao from 2.6 has this field (recorded as "seal-status-active").
-        if (seal.has("commit_date")) {
+        if (seal.has("commit_date")
+                || seal.path("version").asString("").equals(ServerVersion.UNNUMBERED)) {
             return Product.OPENBAO;
         }
         if (version.hidden()) {
@@ -48,6 +49,12 @@ public final class ServerFacts {
             return Optional.of(before == Product.OPENBAO ? Product.VAULT_COMMUNITY : before);
         }
         return Optional.empty();
+    }
+
+    /// Finds the server's version in that of a builtin. An OpenBao without its number has the builtins of 2.0.0, so these tell nothing.
+    public static ServerVersion versionByBuiltin(String version) {
+        boolean tellsNothing = version.equals("v2.0.0+builtin.bao");
+        return ServerVersion.of(tellsNothing ? "" : version.substring(0, version.indexOf('+')));
     }
 
     public static ServerVersion version(JsonNode sealOrHealth) {

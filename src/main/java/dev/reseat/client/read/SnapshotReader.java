@@ -153,13 +153,13 @@ public record SnapshotReader(
         }
     }
 
-    /// Asks only where a reload would go node by node unless the user names a scope. No policy limits the root token.
+    /// Asks only where node by node stands in for a global reload. No policy limits the root token.
     private boolean onlyGlobal(ClusterSnapshot seen, Caches caches) {
         boolean root = seen.token().known().filter(t -> t.policies().contains("root")).isPresent();
         return forPlans
                 && !root
                 && !connection.readOnly()
-                && traits().nodesTakeTurns()
+                && traits().reloadCanCrashStandby()
                 && caches.scope().required(connection.client(), connection.at(), namespace());
     }
 
@@ -392,8 +392,8 @@ public record SnapshotReader(
         ServerFacts.byBuiltin(builtin, now.product())
                 .ifPresent(product -> {
                     boolean hidden = now.version().hidden();
-                    String core = builtin.substring(0, builtin.indexOf('+'));
-                    ServerVersion version = hidden ? ServerVersion.of(core) : now.version();
+                    ServerVersion version =
+                            hidden ? ServerFacts.versionByBuiltin(builtin) : now.version();
                     if (product != now.product() || hidden) {
                         sharedTraits.compareAndSet(now, TraitsTable.of(product, version));
                     }

@@ -10,6 +10,9 @@ import java.util.regex.Pattern;
 /// @param text as the server wrote it; empty if it hides its version
 public record ServerVersion(int major, int minor, int patch, String text)
         implements Comparable<ServerVersion> {
+    /// Each OpenBao that was built without its number calls itself so, whatever its release.
+    public static final String UNNUMBERED = "2.0.0-HEAD";
+
     private static final Pattern NUMBERS =
             Pattern.compile("^v?(\\d{1,6})\\.(\\d{1,6})(?:\\.(\\d{1,6}))?");
     private static final Comparator<ServerVersion> ORDER =
@@ -17,11 +20,11 @@ public record ServerVersion(int major, int minor, int patch, String text)
                     .thenComparingInt(ServerVersion::minor)
                     .thenComparingInt(ServerVersion::patch);
 
-    /// Parses `2.7.2`, `1.19.2+ent.hsm` or `1.16.0-beta1`. Any other text becomes a hidden version, which is older than all
-    /// others.
+    /// Parses `2.7.2`, `1.19.2+ent.hsm` or `1.16.0-beta1`. [#UNNUMBERED] and any other text become a hidden version, which is
+    /// older than all others.
     public static ServerVersion of(String text) {
         Matcher m = NUMBERS.matcher(text.strip());
-        if (!m.find()) {
+        if (!m.find() || text.contains(UNNUMBERED)) {
             return new ServerVersion(0, 0, 0, "");
         }
         int patch = m.group(3) == null ? 0 : Integer.parseInt(m.group(3));

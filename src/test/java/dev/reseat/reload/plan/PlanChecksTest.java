@@ -147,7 +147,7 @@ class PlanChecksTest {
                 local(tuned(Example.traits(Product.OPENBAO, ""))),
                 NOTE,
                 Code.UNKNOWN_SERVER,
-                "hides its version");
+                "doesn’t tell its version");
     }
 
     @Test
