@@ -38,6 +38,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// `cfdb94ac` has a database engine's reload, a good and a failed trial, and three moves.
 /// `b2a93c1c` has the same kinds of run, whose reports name the checks of a file.
 /// `a03e86bb` has plain reloads and moves on OpenBao 2.7.1, where it took every reload to reach the standbys.
+/// `e925666e` has a reload node by node there, and two moves with their trials, whose standbys are followers.
 class ReportsOfReleasesTest {
     private static final Path STORED = Path.of("src/test/resources/stored");
     private static final Pattern IN_UTC = Pattern.compile("[0-9-]{10} [0-9:]{8} \\+00:00");
@@ -99,7 +100,10 @@ class ReportsOfReleasesTest {
         "b2a93c1c, json, 7",
         "a03e86bb, md, 4",
         "a03e86bb, csv, 4",
-        "a03e86bb, json, 4"
+        "a03e86bb, json, 4",
+        "e925666e, md, 5",
+        "e925666e, csv, 5",
+        "e925666e, json, 5"
     })
     void reportsOfOldRunsKeepTheirFacts(String commit, String extension, int count)
             throws IOException {

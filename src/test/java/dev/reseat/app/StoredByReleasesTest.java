@@ -421,6 +421,7 @@ class StoredByReleasesTest {
     /// Those of `cfdb94ac` have a good and a failed trial, which it stored as rehearsals, and two moves that skip theirs.
     /// Those of `b2a93c1c` have an engine's reload, two moves with their trials, and a move that overrides a failed one.
     /// Those of `a03e86bb` are from OpenBao 2.7.1: two plain reloads, a good move, and an untried one that fails on a standby.
+    /// Those of `e925666e` too: a reload node by node, and two moves with their trials. The second fails on a follower.
     /// Each release has itself ended all killed runs but the last.
     @ParameterizedTest
     @CsvSource({
@@ -440,7 +441,8 @@ class StoredByReleasesTest {
         "c6ac3dab, 4, none",
         "cfdb94ac, 6, none",
         "b2a93c1c, 7, none",
-        "a03e86bb, 4, none"
+        "a03e86bb, 4, none",
+        "e925666e, 5, none"
     })
     void runsReadAsTheyDid(String commit, int count, String killed) throws IOException {
         CommandUser user = new CommandUser(written(commit).state());
