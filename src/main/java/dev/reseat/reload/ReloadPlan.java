@@ -233,6 +233,29 @@ public record ReloadPlan(
                 followers);
     }
 
+    /// Returns a copy that goes on if mounts don't come back from the restart of its standbys.
+    public ReloadPlan acceptingRestartDamage() {
+        if (!spreadsToStandbys() || acceptsRestartDamage()) {
+            return this;
+        }
+        Check accepted =
+                new Check(
+                        Check.Level.NOTE,
+                        "You have accepted that mounts may stay down on the standbys after their restart.",
+                        true,
+                        null,
+                        "",
+                        Check.Code.STANDBY_MAY_RESTART,
+                        List.of());
+        return with(origin, Stream.concat(checks.stream(), Stream.of(accepted)).toList());
+    }
+
+    /// Returns true if it is sent only with that override.
+    public boolean acceptsRestartDamage() {
+        return checks.stream()
+                .anyMatch(c -> c.fails() && c.code() == Check.Code.STANDBY_MAY_RESTART);
+    }
+
     /// The indexes of the standbys that are probed after their reports. Only a standby that Reseat has reached has this role.
     public List<Integer> probedStandbys() {
         if (!reporting.applies() || says(Check.Code.TOKEN_USES_LIMITED)) {

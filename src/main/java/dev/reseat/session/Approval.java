@@ -68,6 +68,9 @@ public record Approval(
     /// Returns the plan with the parts of this approval that its run needs.
     ReloadPlan toRun() {
         ReloadPlan noted = plan.noted(ticket);
+        if (accepted.contains(Check.Code.STANDBY_MAY_RESTART)) {
+            noted = noted.acceptingRestartDamage();
+        }
         return accepted.contains(Check.Code.UNSEEN_NODES) ? noted.acceptingMissingReports() : noted;
     }
 

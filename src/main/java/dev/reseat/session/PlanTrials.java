@@ -5,6 +5,7 @@ import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.plan.PluginChange;
 import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
+import dev.reseat.reload.rehearsal.RestartedFiles;
 import dev.reseat.reload.rehearsal.Trial;
 import dev.reseat.reload.rehearsal.TrialFailure;
 import dev.reseat.reload.rehearsal.TrialResult;
@@ -13,6 +14,7 @@ import dev.reseat.reload.rehearsal.TrialText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,10 +55,12 @@ final class PlanTrials {
         ReloadPlan plan = approval.plan();
         List<Check> found = new ArrayList<>();
         List<TrialResult> made = new ArrayList<>();
+        List<TrialResult> restarted = new ArrayList<>();
         List<Trial> trials = new ArrayList<>();
         for (Trial trial : wanted) {
-            if (approval.accepted().contains(Check.Code.FAILS_ON_NODE)) {
-                if (plan.announcesTrial()) {
+            if (approval.accepted().contains(Check.Code.FAILS_ON_NODE)
+                    && !trial.checksNeighborsFile()) {
+                if (plan.announcesTrial() && !trial.checksRestartedFile()) {
                     found.add(TrialText.untried(trial, "you have accepted a failure"));
                     TrialText.clusterMayStop(trial, List.of()).ifPresent(found::add);
                 }
@@ -88,6 +92,10 @@ final class PlanTrials {
                     forget();
                     return new Refused(changed(result.trial().change()));
                 }
+                if (result.trial().checksRestartedFile()) {
+                    restarted.add(result);
+                    continue;
+                }
                 found.addAll(TrialText.checks(result, plan));
                 TrialText.clusterMayStop(result.trial(), result.findings())
                         .filter(check -> !plan.checks().contains(check))
@@ -95,8 +103,13 @@ final class PlanTrials {
                 made.add(result);
             }
         }
+        restarted.replaceAll(result -> result.withoutFailuresOf(made));
+        found.addAll(RestartedFiles.checks(restarted, plan));
+        made.addAll(restarted);
         if (found.stream().noneMatch(c -> c.fails() && !approval.accepted().contains(c.code()))) {
             forget();
+            // A plan that the user sends despite its trial has these results already.
+            found.removeAll(Set.copyOf(plan.checks()));
             return new Passed(TrialRule.adding(plan, found));
         }
         failed = Optional.of(new Failed(RehearsedVersions.Subject.of(plan), found, made));
@@ -150,6 +163,7 @@ final class PlanTrials {
         return results(plan)
                 .filter(result -> result.findings().stream().anyMatch(Finding::failsOnSum))
                 .map(TrialResult::trial)
+                .filter(trial -> trial.neighbors().isEmpty())
                 .filter(trial ->
                         trial.change().type() == plugin.type()
                                 && trial.change().plugin().equals(plugin.name()))

@@ -155,6 +155,14 @@ public final class Example {
                 "");
     }
 
+    /// A node of a cluster with these traits. Only where a change spreads does each node's own version matter.
+    public static Node node(String name, NodeRole role, ServerTraits traits) {
+        Node node = node(name, role);
+        return traits.changeRestartsStandbys()
+                ? node.answered(node.asked(), role, node.seal(), traits.version().text())
+                : node;
+    }
+
     /// Three nodes; `bao-0` is active.
     public static List<Node> threeNodes() {
         return List.of(
@@ -209,9 +217,9 @@ public final class Example {
                 .withNodes(
                         known(
                                 List.of(
-                                        node("bao-0", NodeRole.ACTIVE),
-                                        node("bao-1", standby),
-                                        node("bao-2", standby))))
+                                        node("bao-0", NodeRole.ACTIVE, traits),
+                                        node("bao-1", standby, traits),
+                                        node("bao-2", standby, traits))))
                 .withToken(known(token()))
                 .withRights(known(new Capabilities(Map.of(Capabilities.RELOAD, Set.of("update")))))
                 .withRaft(denied("read on sys/storage/raft/configuration"))

@@ -18,6 +18,7 @@ import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Finding;
 import dev.reseat.reload.rehearsal.Trial;
 import dev.reseat.reload.rehearsal.TrialResult;
+import dev.reseat.reload.rehearsal.TrialRunner;
 import dev.reseat.reload.state.Progress;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.reload.state.RulesVersion;
@@ -64,6 +65,7 @@ public final class FakeRuns implements Runs {
     private volatile List<ReloadRun> past = List.of();
     private Optional<RunHistory> history = Optional.empty();
     private boolean recording;
+    private boolean sendsTrials;
     private Optional<FakeClock> living = Optional.empty();
     private RehearsalResult rows = RehearsalResult.NONE;
 
@@ -195,6 +197,12 @@ public final class FakeRuns implements Runs {
         return this;
     }
 
+    /// Lets the trials go there too.
+    public FakeRuns sendingTrials() {
+        sendsTrials = true;
+        return this;
+    }
+
     /// Finds that everything answers, unless it is [#asking].
     @Override
     public List<ReloadEvent> checkAgain(Connection on, ReloadRun run) {
@@ -245,6 +253,16 @@ public final class FakeRuns implements Runs {
             return Optional.of(List.of());
         }
         tried.addAll(trials);
+        if (sendsTrials) {
+            TrialRunner runner =
+                    new TrialRunner(
+                            on.cluster(),
+                            on.address(),
+                            living.orElseThrow(),
+                            new MemoryTemporaryMounts(),
+                            own -> new MemoryJournal().begin(own));
+            return Optional.of(runner.run(plan, trials));
+        }
         return Optional.of(trials.stream().map(this::result).toList());
     }
 

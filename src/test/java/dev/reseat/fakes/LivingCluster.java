@@ -810,7 +810,9 @@ public final class LivingCluster extends PartialCluster {
                         troubles.getOrDefault(n, UnaryOperator.identity())
                                 .apply(
                                         Example.node(
-                                                n, n.equals(active) ? NodeRole.ACTIVE : standby)))
+                                                n,
+                                                n.equals(active) ? NodeRole.ACTIVE : standby,
+                                                traits)))
                 .toList();
     }
 

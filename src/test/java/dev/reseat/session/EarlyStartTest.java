@@ -76,10 +76,10 @@ class EarlyStartTest {
     }
 
     @Test
-    void aPlanForTheActiveNodeAsksBothStandbysAndHasNoFurtherWarning() {
+    void aMoveGoesNodeByNodeAsksBothStandbysAndHasNoFurtherWarning() {
         ReloadPlan plan = site.plan(NEW, false, DOCS, WIKI);
 
-        assertEquals(List.of("bao-0"), names(plan.nodes()));
+        assertEquals(List.of("bao-0", "bao-1", "bao-2"), names(plan.nodes()));
         assertEquals(
                 List.of(STANDBY_MAY_RESTART, Check.Code.SETTING_SPREADS),
                 plan.checks().stream().filter(Check::warns).map(Check::code).toList());
@@ -260,6 +260,26 @@ class EarlyStartTest {
         assertEquals(
                 List.of(ManualStep.Kind.REMOVE_CAUSE, ManualStep.Kind.RESTART_SERVER),
                 AdvisedCluster.kinds(checked.advice(session).steps().first()));
+    }
+
+    /// After the second request, the standbys have answered with the new build.
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void afterACrashTheAdviceFirstNamesTheRestartOfTheOtherPlugins(int request) throws Exception {
+        AdvisedCluster living = new AdvisedCluster(Example.BAO_2_7_1, 1);
+        living.cluster.after(request, () -> STANDBYS.forEach(living.cluster::stop));
+        ReloadRun run = living.send(living.plan(ReloadScope.LOCAL, NEW.version()));
+        Session session = living.session();
+
+        String first =
+                CheckedRun.of(session, run, false)
+                        .advice(session)
+                        .steps()
+                        .first()
+                        .getFirst()
+                        .text();
+
+        assertTrue(first.startsWith("The standbys have restarted all their plugins"), first);
     }
 
     @Test

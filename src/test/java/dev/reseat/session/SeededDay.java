@@ -141,7 +141,7 @@ final class SeededDay {
         if (random.nextInt(4) > 0) {
             cluster.showPrograms();
         }
-        boolean crashes = traits.nodesTakeTurns() && random.nextInt(3) > 0 && !second;
+        boolean crashes = traits.newBuildCanCrashStandby() && random.nextInt(3) > 0 && !second;
         if (crashes) {
             cluster.crashStandbys();
             cluster.clientsWrite(true);

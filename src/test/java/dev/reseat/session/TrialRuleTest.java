@@ -435,9 +435,9 @@ class TrialRuleTest {
     }
 
     @Test
-    void aMountThatIsDownOnOneStandbyIsTriedOnTheOtherUnlessTheActiveNodeWaitsForItsRepair() {
+    void aMountThatIsDownOnOneNodeIsTriedOnEachStandbyWhereItWorks() {
         assertEquals(List.of("bao-2"), standbys(tried(downOn("bao-1"), Plans.NEW)));
-        assertEquals(List.of(), tried(downOn("bao-0"), Plans.NEW));
+        assertEquals(List.of("bao-1", "bao-2"), standbys(tried(downOn("bao-0"), Plans.NEW)));
     }
 
     private static ClusterSnapshot downOn(String node) {

@@ -154,6 +154,7 @@ class UntriedBuildLawTest {
 
     private static List<String> asked(ThreeVoters site) {
         return site.runs.tried().stream()
+                .filter(trial -> !trial.onlyChecksFile())
                 .flatMap(trial -> trial.standbys().stream())
                 .map(PlannedNode::name)
                 .toList();

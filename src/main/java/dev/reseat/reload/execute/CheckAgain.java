@@ -498,8 +498,7 @@ public final class CheckAgain {
         }
         TestResult result = cluster.test(node.asked(), read);
         boolean setAnew =
-                seen instanceof MountReading.Own own
-                        && !own.configuredVersion().equals(plannedVersion(run, place));
+                seen instanceof MountReading.Own own && !own.isSetTo(plannedVersion(run, place));
         if (tests.unanswered() && run.touched(place) && !setAnew && !tests.blamesToken(result)) {
             recorder.record((n, at) -> new ReloadEvent.Tested(n, at, place, result, 0));
         }
@@ -533,8 +532,7 @@ public final class CheckAgain {
         return switch (run.cells().at(place).state()) {
             case CellState.Unknown _ -> true;
             case CellState.Down _ ->
-                    seen instanceof MountReading.Own own
-                            && own.configuredVersion().equals(plannedVersion(run, place));
+                    seen instanceof MountReading.Own own && own.isSetTo(plannedVersion(run, place));
             case CellState.Waiting _,
                     CellState.Reloading _,
                     CellState.Verified _,

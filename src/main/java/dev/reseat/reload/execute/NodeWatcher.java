@@ -191,8 +191,7 @@ public final class NodeWatcher {
                 switch (seen) {
                     case MountReading.NoMount _ -> " is gone";
                     case MountReading.Own own when m.isNot(own) -> " is another mount now";
-                    case MountReading.Own own
-                            when !own.configuredVersion().equals(plan.versionAt(step, m)) ->
+                    case MountReading.Own own when !own.isSetTo(plan.versionAt(step, m)) ->
                             " is now set to " + named(own.configuredVersion());
                     // A plan only assumes the build of a standby whose list it lacks. So would
                     // the next one, and no repair could be sent.
@@ -223,7 +222,7 @@ public final class NodeWatcher {
         return here.role() == NodeRole.STANDBY
                         && seen instanceof MountReading.Own own
                         && !m.isNot(own)
-                        && !own.configuredVersion().equals(plan.versionAt(step, m))
+                        && !own.isSetTo(plan.versionAt(step, m))
                 ? Optional.of(
                         "%s is set to %s on %s"
                                 .formatted(m.path(), named(own.configuredVersion()), here.name()))

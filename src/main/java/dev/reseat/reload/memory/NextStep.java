@@ -5,12 +5,14 @@ import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadChoice.Pinning;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.RunningNodes;
+import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountPath;
 import dev.reseat.vault.snapshot.Assessment;
 import dev.reseat.vault.snapshot.ClusterSnapshot;
 import dev.reseat.vault.snapshot.NextStart;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A reload that the user can plan to repair mounts, or to finish or undo a run.
@@ -171,7 +173,11 @@ public record NextStep(
                         kind == Kind.MOVE,
                         to.pinning());
         RunningNodes running = new RunningNodes(now);
-        return running.takeTurns() ? step.walking(running) : step;
+        Set<MountPath> paths = Set.copyOf(mounts);
+        Stream<Mount> chosen = now.mounts().stream().filter(m -> paths.contains(m.path()));
+        // Advice proposes no global reload where the nodes can take turns.
+        boolean wanted = scope == ReloadScope.GLOBAL || running.needTurns(chosen, to.version());
+        return wanted && running.takeTurns() ? step.walking(running) : step;
     }
 
     /// Creates a reload of mounts as they are set, at one node after the other.

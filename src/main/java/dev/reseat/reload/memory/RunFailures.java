@@ -3,6 +3,7 @@ package dev.reseat.reload.memory;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadEvent;
+import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.FirstError;
@@ -58,7 +59,27 @@ public record RunFailures(ReloadRun run, Damage damage) {
 
     /// Returns the first broken mount if its new build can be why mounts are down.
     public Optional<PlannedMount> suspect() {
-        return broken().filter(m -> !damage.none() && m.changes() && !downAsBefore(m));
+        return broken().filter(m ->
+                !damage.none() && m.changes() && !downAsBefore(m) && !awaitsSetting(m));
+    }
+
+    /// A standby that restarts its core starts the old build of such a mount.
+    private boolean awaitsSetting(PlannedMount mount) {
+        ReloadPlan plan = run.plan();
+        return run.restartedStandbys()
+                && !plan.startsAfter(mount).equals(ReloadPlan.startsBefore(mount))
+                && !run.mountsSet(StepState::touched).get(plan.mounts().indexOf(mount));
+    }
+
+    /// Returns true if the standbys' restart is the first thing to suspect: mounts are down there, and the new build isn't why. After
+    /// a crash, nothing shows which mount has caused it.
+    public boolean suspectsRestart() {
+        boolean onStandby =
+                run.reached().stream()
+                        .anyMatch(n -> n.role() != NodeRole.ACTIVE && damage.at(n.name()) > 0);
+        return run.restartedStandbys()
+                && onStandby
+                && (run.outage().isPresent() || suspect().isEmpty());
     }
 
     /// Returns true if the run can't be why a mount doesn't work: it answers again but can't save, or the run went back and didn't

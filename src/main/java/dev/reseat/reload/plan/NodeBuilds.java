@@ -3,6 +3,7 @@ package dev.reseat.reload.plan;
 import dev.reseat.reload.ExpectedBuild;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadPlan;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;
@@ -66,6 +67,34 @@ final class NodeBuilds {
             }
         }
         return found;
+    }
+
+    /// Returns true if a standby's own request may start another binary than it runs by then.
+    boolean givesStandbyAnotherBinary(ReloadPlan plan) {
+        return plan.nodes().stream()
+                .filter(n -> n.role() != NodeRole.ACTIVE && !n.needsRestart())
+                .anyMatch(n -> getsAnotherBinary(n, plan));
+    }
+
+    private boolean getsAnotherBinary(PlannedNode standby, ReloadPlan plan) {
+        boolean follows = RestartedMounts.restarts(standby, snapshot);
+        return plan.mounts().stream()
+                .filter(m -> !(follows && spreadsFirst(m, plan)))
+                .anyMatch(m -> mayRunAnotherBinary(standby, m, plan));
+    }
+
+    /// Returns true if the active node changes a mount before any standby's turn.
+    private static boolean spreadsFirst(PlannedMount mount, ReloadPlan plan) {
+        return !plan.startsAfter(mount).equals(ReloadPlan.startsBefore(mount))
+                || (mount.changes() && plan.nodes().getFirst().role() == NodeRole.ACTIVE);
+    }
+
+    private boolean mayRunAnotherBinary(PlannedNode node, PlannedMount mount, ReloadPlan plan) {
+        PluginBuild now =
+                running.getOrDefault(new Place(node.asked(), plan.locate(mount)), mount.before());
+        return now == null
+                || mount.expectation() instanceof ExpectedBuild.Unknown
+                || !now.sha256().equals(ReloadPlan.starts(plan.choice(), mount).sha256());
     }
 
     /// Returns true if one of these mounts gets another build on one of these nodes.

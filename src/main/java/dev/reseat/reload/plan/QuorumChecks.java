@@ -24,9 +24,6 @@ import java.util.stream.Collectors;
 /// Checks what a bad plugin can do to a cluster whose standbys can crash.
 record QuorumChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) {
     void add() {
-        if (!plan.canCrashStandbys()) {
-            return;
-        }
         RunningNodes running = new RunningNodes(snapshot);
         if (plan.traits().nodesTakeTurns()
                 && plan.choice().nodeByNode()
@@ -37,6 +34,9 @@ record QuorumChecks(ClusterSnapshot snapshot, ReloadPlan plan, CheckList found) 
                     Code.RELOADS_ALL_NODES,
                     "Each node gets its own request%s. The first failure stops the rest."
                             .formatted(usual ? ", the active one first" : ""));
+        }
+        if (!plan.canCrashStandbys()) {
+            return;
         }
         boolean standbys =
                 plan.reached().stream().anyMatch(n -> n.role() != NodeRole.ACTIVE)

@@ -176,7 +176,7 @@ public final class StartText {
     /// Returns one check for all nodes with the same result of a rehearsal, worst first.
     static List<Check> checks(PluginChange change, List<Finding> findings, ServerTraits traits) {
         List<Check> checks = new ArrayList<>(failures(change, findings, traits));
-        checks.addAll(unknown(change, findings));
+        checks.addAll(unknown(change.label(), findings));
         List<Finding> starts =
                 findings.stream().filter(f -> f.outcome() instanceof Starts).toList();
         if (!starts.isEmpty()) {
@@ -206,7 +206,7 @@ public final class StartText {
             List<String> nodes = at.stream().map(t -> t.node().name()).toList();
             String words = ((Fails) at.getFirst().outcome()).words();
             String text =
-                    doesNotStart(change, at, words, traits)
+                    doesNotStart(change.label(), change, at, words, traits)
                             + others.once(words, cause(at.getFirst(), words, nodes, traits));
             checks.add(check(Check.Level.WARNING, Check.Code.FAILS_ON_NODE, text, at));
         }
@@ -222,17 +222,21 @@ public final class StartText {
 
     /// Says where a build fails and what that would cost, as sentences that each end with a blank.
     static String doesNotStart(
-            PluginChange change, List<Finding> at, String words, ServerTraits traits) {
+            String label,
+            PluginChange change,
+            List<Finding> at,
+            String words,
+            ServerTraits traits) {
         return "%s doesn’t start on %s%s. %s"
                 .formatted(
-                        change.label(),
+                        label,
                         names(at),
                         harm(change, at, words, traits),
                         crash(change, at, traits));
     }
 
     /// Returns one check for all nodes that have no result for the same reason.
-    static List<Check> unknown(PluginChange change, List<Finding> findings) {
+    static List<Check> unknown(String build, List<Finding> findings) {
         Map<String, List<Finding>> byReason = new LinkedHashMap<>();
         for (Finding t : findings) {
             if (t.outcome() instanceof CannotTell c) {
@@ -246,7 +250,7 @@ public final class StartText {
                                 Check.Level.WARNING,
                                 Check.Code.START_UNKNOWN,
                                 "It’s unknown whether %s starts on %s: %s"
-                                        .formatted(change.label(), names(at), why),
+                                        .formatted(build, names(at), why),
                                 at)));
         return checks;
     }

@@ -1,5 +1,6 @@
 package dev.reseat.reload.rehearsal;
 
+import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.rehearsal.RehearsalResult.Awaited;
 import dev.reseat.reload.rehearsal.RehearsalResult.CannotTell;
 import dev.reseat.reload.rehearsal.RehearsalResult.Fails;
@@ -11,6 +12,8 @@ import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Answer;
 import dev.reseat.vault.answer.PlannedRequest;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The result of one [Trial].
@@ -43,6 +46,19 @@ public record TrialResult(
     /// Returns true if the catalog has another sum for the version by now, so that the plan is about another build.
     public boolean outdatesPlan() {
         return findings.stream().anyMatch(f -> f.outcome().equals(CannotTell.ENTRY_CHANGED));
+    }
+
+    /// Returns a copy without the nodes on which a start of the same build has failed, because that failure tells the cause.
+    public TrialResult withoutFailuresOf(List<TrialResult> starts) {
+        Set<PlannedNode> failed =
+                starts.stream()
+                        .filter(start -> start.trial.change().startsAs(trial.change()))
+                        .flatMap(start -> start.findings.stream())
+                        .filter(Finding::fails)
+                        .map(Finding::node)
+                        .collect(Collectors.toSet());
+        List<Finding> rest = findings.stream().filter(f -> !failed.contains(f.node())).toList();
+        return new TrialResult(trial, rest, requests, left);
     }
 
     /// Adds what other nodes have shown.

@@ -35,6 +35,9 @@ public final class RefusedScope {
                         .filter(r -> r.may("update", Capabilities.RELOAD))
                         .isPresent();
         // Nodes that the user has chosen are no request for the whole cluster.
-        return isRefused(run) && mayReload && run.plan().walksAllNodes();
+        return isRefused(run)
+                && mayReload
+                && run.plan().walksAllNodes()
+                && run.plan().traits().offersGlobal();
     }
 }

@@ -166,6 +166,11 @@ public final class ReloadRun {
         return Stream.concat(nodes.stream(), plan.followers().stream()).toList();
     }
 
+    /// Returns true if it has sent a change at which standbys restart all their plugins.
+    public boolean restartedStandbys() {
+        return plan.spreadsToStandbys() && steps.stream().anyMatch(StepState::touched);
+    }
+
     /// A cell with its mount and node.
     public record Placed(CellRef place, PlannedMount mount, PlannedNode node, Cell cell) {
 

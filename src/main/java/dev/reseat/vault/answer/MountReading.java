@@ -10,7 +10,15 @@ public sealed interface MountReading {
     /// @param configuredVersion the version that it believes the mount asks for
     /// @param accessor the server's stable name of the mount at this path; empty if it reports none
     record Own(PluginBuild running, String configuredVersion, String accessor)
-            implements MountReading {}
+            implements MountReading {
+        /// Compares its setting with a version. A node that restarts its core forgets the version of a builtin.
+        public boolean isSetTo(String version) {
+            return configuredVersion.equals(version)
+                    || (configuredVersion.isEmpty()
+                            && running.builtin()
+                            && new PluginBuild(version, "").builtin());
+        }
+    }
 
     /// The standby would have forwarded the request, so it says nothing about itself.
     record Forwarded() implements MountReading {}

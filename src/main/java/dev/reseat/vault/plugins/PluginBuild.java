@@ -41,6 +41,11 @@ public record PluginBuild(String version, String sha256) {
         return version.isEmpty() && sha256.isEmpty();
     }
 
+    /// Returns true if both start the same program, perhaps under two versions.
+    public boolean sameProgramAs(PluginBuild other) {
+        return sha256.isEmpty() ? equals(other) : sha256.equals(other.sha256);
+    }
+
     /// Label for the user: `builtin`, `unversioned`, or a version such as `v0.9.2`.
     public String label() {
         if (builtin()) {

@@ -64,6 +64,17 @@ class CoreRestartWaitTest {
         assertEquals(Verdict.Word.VERIFIED, word(run));
     }
 
+    /// The standbys of this fake don't follow a reload.
+    @Test
+    void aStandbyThatAnswersAndShowsNoChangeIsNotAwaitedForAMinute() throws Exception {
+        cluster.tune("docs-0/", Plans.NEW.version());
+        ClusterSnapshot now = cluster.snapshot();
+
+        run(Plans.ofMounts(now, ReloadScope.LOCAL, Pace.CAREFUL, now.mounts().subList(0, 1)));
+
+        assertEquals(10, clock.elapsed().toSeconds());
+    }
+
     @Test
     void aStandbyThatStaysAwayForMoreThanAMinuteStopsIt() throws Exception {
         cluster.restartingCoresFor(Duration.ofMinutes(10));

@@ -73,7 +73,10 @@ class NodeByNodePlanTest {
             ReloadPlan plan = sameVersion(traits, Example.threeNodes());
 
             assertEquals(List.of("bao-0 [0]", "bao-1 [0]", "bao-2 [0]"), steps(plan));
-            assertTrue(has(plan, Check.Code.STANDBY_RELOADS_ACTIVE, ""));
+            assertEquals(
+                    !traits.changeRestartsStandbys(),
+                    has(plan, Check.Code.STANDBY_RELOADS_ACTIVE, ""),
+                    "standbys that follow the active node run the binary before their turn");
             assertTrue(plan.steps().stream().noneMatch(s -> s.wire().forbidsForwarding()));
         }
     }

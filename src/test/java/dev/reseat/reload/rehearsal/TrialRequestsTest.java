@@ -102,7 +102,8 @@ class TrialRequestsTest {
                 List.of(),
                 Set.copyOf(standbys),
                 hasOptions,
-                true);
+                true,
+                List.of());
     }
 
     private TrialResult run(Trial trial) {
@@ -222,7 +223,8 @@ class TrialRequestsTest {
                         List.of(),
                         Set.of(standbys.getFirst()),
                         false,
-                        true);
+                        true,
+                        List.of());
 
         lastStandbyAnswers(REDIRECT, REDIRECT);
         List<Outcome> redirected = outcomes(trial);
@@ -423,7 +425,8 @@ class TrialRequestsTest {
                         List.of(),
                         Set.copyOf(standbys),
                         false,
-                        mayCheckFile);
+                        mayCheckFile,
+                        List.of());
         return TrialText.checks(run(trial), plan);
     }
 

@@ -161,7 +161,8 @@ final class RunCards {
 
     private List<Card> causeAndSteps() {
         List<String> notes = notes().toList();
-        String inferred = trouble.suspect().map(this::cause).orElse("");
+        String restart = trouble.suspectsRestart() ? Messages.text("run.cause.restart") : "";
+        String inferred = (restart + " " + trouble.suspect().map(this::cause).orElse("")).strip();
         List<Card> cards = new ArrayList<>();
         cards.add(notRecorded());
         cards.add(RunRecord.findings(now.view()));
