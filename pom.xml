@@ -4,7 +4,7 @@
 
     <groupId>dev.reseat</groupId>
     <artifactId>reseat</artifactId>
-    <version>0.9.12</version>
+    <version>0.9.13</version>
     <name>Reseat</name>
     <description>Reload Vault and OpenBao plugins, and see per mount and per node whether it took effect.</description>
     <licenses>

@@ -18,7 +18,7 @@ body:
     attributes:
       label: Version of Reseat, and your system
       description: "`reseat --version` prints the version."
-      placeholder: 0.9.12 on Debian 12
+      placeholder: 0.9.13 on Debian 12
     validations:
       required: true
   - type: dropdown
