@@ -60,10 +60,10 @@ class SecretPatternsTest {
         a text that was cut: map[Authorization:[token «one»
         dump "GET / HTTP/1.1\\r\\nAuthorization: token «one»\\r\\nProxy-Authorization: «two»\\r\\nTe: gzip"
         sent Authorization: token «abc123456789xyz»: 401, then authorization: «0a1b2c3d-4e5f» and gave up
-        sent Authorization: [SharedKey app:«dXNlcjpwYXNz»], map[Authorization:token «ghp_a1B2c3D4» Accept:text/plain]
-        sent Authorization: «AWS4-HMAC-SHA256» Credential=«AKIAIOSFODNN7EXAMPLE/20270109/eu/s3», SignedHeaders=host;date, Signature=«fe5f80f77d5f» in vain
-        sent Authorization: OAuth oauth_version="1.0", oauth_signature="«tnnArxj06cWHq44g%2BCs%3D»" and Authorization: Basic «YTpi»
-        sent authorization: Digest username="app", response="«6629fae49393a05397450978507c4ef1»"
+        sent Authorization: [SharedKey «app:dXNlcjpwYXNz»], map[Authorization:token «ghp_a1B2c3D4» Accept:text/plain]
+        sent Authorization: «AWS4-HMAC-SHA256» «Credential=AKIAIOSFODNN7EXAMPLE/20270109/eu/s3, SignedHeaders=host;date, Signature=fe5f80f77d5f» in vain
+        sent Authorization: OAuth «oauth_nonce="one", oauth_signature="two"» and Authorization: Basic «YTpi»
+        sent authorization: Digest «username="app", response="6629fae49393a05397450978507c4ef1"»
         cannot use [{Name:Authorization Value:Basic «dXNlcjpwYXNzMQ==»} {Name:Accept Value:text/plain}]
         cannot use "{\\n  \\"Authorization\\": [\\n    \\"Basic «dXNlcjpwYXNz»\\"\\n  ]\\n}"
         cannot use map[Authorization:key=«AIzaSyD-9tSrke72Pou»], or authorization: key=«AAAAb3xQz1k:APA91bH»
@@ -71,6 +71,9 @@ class SecretPatternsTest {
         bad [{authorization token «ya29.a0AfH6SMB/x+y»}] on bao-0, and header Authorization, value «correcthorsebattery»
         invalid authorization header «my_secret_key_2027» for v1.2.0 at 10.0.0.1:8200
         request 0a1b2c3d-4e5f sent Authorization: «p@ss!w0rd#1» and got «AADSTS700016»
+        cannot use map[Authorization:Token «admin:Mark#2027!»]
+        cannot use authorization: ApiKey «svc-vault:7c31bbad2db83544a5da0566d62c99b0»
+        sent authorization: «Mark#2027!,authorization»:"token «one two»"
         """
                 .lines();
     }
@@ -105,6 +108,11 @@ class SecretPatternsTest {
     void aHeaderAmongOtherLinesLosesOnlyItsCredentials(String example) {
         aSecretGoesAndItsCauseStays(example);
         aRedactedTextStaysAsItIsInsideASentence(example);
+    }
+
+    @Test
+    void aSecretAfterARedactedFieldGoes() {
+        aSecretGoesAndItsCauseStays("sent authorization: «apikey=*** Mark#2027!»");
     }
 
     @Test

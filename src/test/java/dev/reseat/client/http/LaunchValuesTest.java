@@ -234,6 +234,14 @@ class LaunchValuesTest {
     }
 
     @Test
+    void aKeyAmongAHeadersParametersIsFoundAlone() {
+        TokenRedactor redactor =
+                knowing("--header=Authorization: Hmac user=app, signature=7c31bbad2db83544");
+
+        assertEquals("bad signature ***", redactor.out("bad signature 7c31bbad2db83544"));
+    }
+
+    @Test
     void base64IsNeitherAPathNorAName() {
         String slash = "/Xy3bPxRfiCYzEXAMPLE/K7MDENG";
 
