@@ -1,9 +1,8 @@
 package dev.reseat.text;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -161,27 +160,71 @@ class SecretPatternsTest {
         assertEquals(words, SecretPatterns.redact(words));
     }
 
-    /// A quadratic search would take minutes for each.
-    @Test
-    void longTextsThatAlmostMatchTakeLinearTime() {
-        String pieces =
+    static Stream<String> piecesThatAlmostMatch() {
+        return Stream.of(
                 """
                 a|a:|'a:|a=|a/|a@|a:@|://|://a:|://a:b |parse "a://b:|parse \\"a://b:c |invalid port ":|\
-                password=|password='|password={|password="|password=\\"|password=a b |password:]|.|]|\
+                password=|password='|password={|password={ |password="|password=\\"|password=a b |password:]|.|]|\
                 password":"\\|password\\":\\"|-eyJ|bearer |addr for network 'a:|"a/"|user:a@|map[|{token:a |?key=|\
-                authorization:|authorization:[|authorization:[ |authorization":"\\|authorization: A b=|authorization: A b="\
-                """;
-        assertTimeoutPreemptively(
-                Duration.ofMinutes(2),
-                () -> {
-                    for (String piece : pieces.split("\\|", -1)) {
-                        String run = piece.repeat(200_000 / piece.length());
-                        SecretPatterns.find("@ password=" + run + " password:" + run);
-                    }
-                    for (String piece : List.of("a.", "a-", "aBcd", ".", "authorization: a.")) {
-                        String run = piece.repeat(100_000 / piece.length());
-                        SecretPatterns.find("authorization: " + run + " Authorization:" + run);
-                    }
-                });
+                authorization:|authorization:[|authorization:[ |authorization":"\\|authorization: A b=|authorization: A b="|\
+                a.|a-|aBcd|authorization: a.|authorization=a=|authorization=a=***|authorization: A b=c,\
+                """
+                        .split("\\|", -1));
+    }
+
+    /// Counts the characters that the search reads, because a busy machine distorts any time.
+    @ParameterizedTest
+    @MethodSource("piecesThatAlmostMatch")
+    void longTextsThatAlmostMatchTakeLinearTime(String piece) {
+        for (String frame :
+                List.of(
+                        "@ password=%1$s password:%1$s",
+                        "authorization: %1$s Authorization:%1$s")) {
+            // Longer than what a pattern with a limit reads ahead in these texts.
+            String run = piece.repeat(500 / piece.length());
+            long once = reads(frame.formatted(run));
+            long twice = reads(frame.formatted(run.repeat(2)));
+            long thrice = reads(frame.formatted(run.repeat(3)));
+
+            // Each further run costs a linear search the same, and a quadratic one more.
+            assertTrue(once < twice, "nothing was counted");
+            assertEquals(1, (double) (thrice - twice) / (twice - once), 0.02, frame);
+        }
+    }
+
+    private static long reads(String text) {
+        CountingText counting = new CountingText(text);
+        SecretPatterns.find(counting);
+        return counting.reads;
+    }
+
+    private static final class CountingText implements CharSequence {
+        private final String text;
+        private long reads;
+
+        CountingText(String text) {
+            this.text = text;
+        }
+
+        @Override
+        public char charAt(int index) {
+            reads++;
+            return text.charAt(index);
+        }
+
+        @Override
+        public int length() {
+            return text.length();
+        }
+
+        @Override
+        public CharSequence subSequence(int start, int end) {
+            return text.subSequence(start, end);
+        }
+
+        @Override
+        public String toString() {
+            return text;
+        }
     }
 }
