@@ -108,7 +108,7 @@ class OtherVersionsTest {
         }
     }
 
-    /// Its builtins have the version 2.0.0, which must not stand in for the hidden one.
+    /// Only its health and seal status have the suffix. Its builtins and its list of nodes name 2.0.0.
     @Test
     void anOpenBaoWithoutItsNumberIsTreatedLikeOneThatHidesIt() throws IOException {
         try (PracticeCluster bao = withMounts(SimulatedServer.OPENBAO_2_7_2, 1)) {
@@ -116,8 +116,11 @@ class OtherVersionsTest {
                     userOf(
                             bao,
                             answer ->
-                                    answer.replace("v2.7.2+", "v2.0.0+")
-                                            .replace("2.7.2", "2.0.0-HEAD"));
+                                    answer.replace(
+                                            "2.7.2",
+                                            answer.contains("\"sealed\"")
+                                                    ? "2.0.0-HEAD"
+                                                    : "2.0.0"));
 
             CommandUser.Result plan = user.json("reload --plugin lab --dry-run").ends(0);
 

@@ -51,12 +51,6 @@ public final class ServerFacts {
         return Optional.empty();
     }
 
-    /// Finds the server's version in that of a builtin. An OpenBao without its number has the builtins of 2.0.0, so these tell nothing.
-    public static ServerVersion versionByBuiltin(String version) {
-        boolean tellsNothing = version.equals("v2.0.0+builtin.bao");
-        return ServerVersion.of(tellsNothing ? "" : version.substring(0, version.indexOf('+')));
-    }
-
     public static ServerVersion version(JsonNode sealOrHealth) {
         return ServerVersion.of(sealOrHealth.path("version").asString(""));
     }

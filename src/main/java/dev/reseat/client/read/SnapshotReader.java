@@ -392,8 +392,8 @@ public record SnapshotReader(
         ServerFacts.byBuiltin(builtin, now.product())
                 .ifPresent(product -> {
                     boolean hidden = now.version().hidden();
-                    ServerVersion version =
-                            hidden ? ServerFacts.versionByBuiltin(builtin) : now.version();
+                    String core = builtin.substring(0, builtin.indexOf('+'));
+                    ServerVersion version = hidden ? now.versionOf(core) : now.version();
                     if (product != now.product() || hidden) {
                         sharedTraits.compareAndSet(now, TraitsTable.of(product, version));
                     }
@@ -416,7 +416,7 @@ public record SnapshotReader(
 
     /// During a rolling upgrade, the active node's version decides what a request does.
     private void followVersion(Node active) {
-        ServerVersion version = ServerVersion.of(active.version());
+        ServerVersion version = traits().versionOf(active.version());
         if (!version.hidden()) {
             sharedTraits.updateAndGet(now ->
                     version.compareTo(now.version()) == 0

@@ -24,7 +24,10 @@ public record ServerVersion(int major, int minor, int patch, String text)
     /// older than all others.
     public static ServerVersion of(String text) {
         Matcher m = NUMBERS.matcher(text.strip());
-        if (!m.find() || text.contains(UNNUMBERED)) {
+        if (text.contains(UNNUMBERED)) {
+            return new ServerVersion(0, 0, 0, text.strip());
+        }
+        if (!m.find()) {
             return new ServerVersion(0, 0, 0, "");
         }
         int patch = m.group(3) == null ? 0 : Integer.parseInt(m.group(3));
@@ -34,7 +37,7 @@ public record ServerVersion(int major, int minor, int patch, String text)
 
     /// Returns true if the server doesn't report its version.
     public boolean hidden() {
-        return text.isEmpty();
+        return text.isEmpty() || text.contains(UNNUMBERED);
     }
 
     public boolean atLeast(int otherMajor, int otherMinor, int otherPatch) {
@@ -48,6 +51,6 @@ public record ServerVersion(int major, int minor, int patch, String text)
 
     @Override
     public String toString() {
-        return hidden() ? "hidden version" : text;
+        return text.isEmpty() ? "hidden version" : text;
     }
 }
