@@ -1,11 +1,13 @@
 package dev.reseat.real;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.reseat.real.fixtures.Findings;
 import dev.reseat.real.fixtures.Operator;
 import dev.reseat.real.fixtures.Tokens;
 import dev.reseat.real.fixtures.Upgrade;
+import dev.reseat.reload.PlannedRequests;
 import dev.reseat.reload.Verdict;
 import dev.reseat.servers.Bastion;
 import dev.reseat.servers.DevServer;
@@ -16,7 +18,12 @@ import dev.reseat.servers.RealPlugins;
 import dev.reseat.servers.RealServer;
 import dev.reseat.servers.ServerBinary;
 import dev.reseat.tunnel.Answers;
+import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
+import dev.reseat.vault.answer.Answer;
+import dev.reseat.vault.answer.PlannedRequest;
+import dev.reseat.vault.plugins.PluginProgram;
+import dev.reseat.vault.snapshot.Capabilities;
 import java.util.Optional;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -47,6 +54,10 @@ class BastionRealTest {
                 var _ = operator.read();
                 operator.cluster().accept(operator.cluster().unaccepted());
                 assertEquals(ThroughPods.ALL_WELL, ThroughPods.nodes(operator));
+                assertInstanceOf(
+                        Answer.Failed.class,
+                        operator.cluster().send(standby, checkOfMissingFile()));
+                assertEquals(1, bastion.logins(), "the check of a file shares the login for reads");
                 ProcessHandle shared = bastion.user().running("ssh", "-D").getFirst();
 
                 Findings found =
@@ -58,6 +69,15 @@ class BastionRealTest {
             }
             bastion.user().awaitNoneRunning();
         }
+    }
+
+    private static PlannedRequest checkOfMissingFile() {
+        String body =
+                "{\"command\":\"none\",\"sha256\":\"%s\",\"env\":[\"%s\"]}"
+                        .formatted(
+                                "a".repeat(64), String.join("\",\"", PluginProgram.ENDS_AT_ONCE));
+        return PlannedRequests.request(
+                "POST", "/v1/" + Capabilities.COPY + "copy-0", Namespace.ROOT, body);
     }
 
     @Test

@@ -160,6 +160,15 @@ public final class Transport implements AutoCloseable {
         return new DedicatedClient(sockets(_ -> forward.local()).throughTunnel(client), forward);
     }
 
+    /// Does the same for a request that may be cut. Through a bastion, that shares the login of the reads. A plan can have dozens of
+    /// them, and each login may ask for a one-time code.
+    public DedicatedClient withoutLogin(OkHttpClient client, NodeAddress node)
+            throws TunnelFailure {
+        return tunnel instanceof Tunnel.Ssh
+                ? new DedicatedClient(throughTunnel(client), null)
+                : own(client, node);
+    }
+
     private TunnelSockets sockets(TunnelSockets.LocalPort localPorts) {
         return new TunnelSockets(localPorts, tunnel instanceof Tunnel.Ssh);
     }

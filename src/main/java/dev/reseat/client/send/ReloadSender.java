@@ -92,7 +92,11 @@ public final class ReloadSender implements AutoCloseable {
         long checked = System.nanoTime();
         Transport.DedicatedClient dedicated;
         try {
-            dedicated = clients.network().transport().own(clients.reload(), node);
+            Transport transport = clients.network().transport();
+            dedicated =
+                    wire.onlyChecksFile()
+                            ? transport.withoutLogin(clients.reload(), node)
+                            : transport.own(clients.reload(), node);
         } catch (TunnelFailure e) {
             return new Answer.Refused(
                     0,

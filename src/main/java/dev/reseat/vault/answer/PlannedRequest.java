@@ -1,5 +1,7 @@
 package dev.reseat.vault.answer;
 
+import dev.reseat.vault.plugins.PluginProgram;
+import dev.reseat.vault.plugins.TemporaryName;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,6 +33,12 @@ public record PlannedRequest(String method, String path, List<Header> headers, S
         List<Header> all = new ArrayList<>(headers);
         all.add(Header.NO_FORWARDING);
         return new PlannedRequest(method, path, all, body);
+    }
+
+    /// Returns true for the check of a file, whose program ends at once. A cut connection costs only its result.
+    public boolean onlyChecksFile() {
+        return path.contains(TemporaryName.PREFIX)
+                && PluginProgram.ENDS_AT_ONCE.stream().allMatch(body::contains);
     }
 
     public boolean forbidsForwarding() {
