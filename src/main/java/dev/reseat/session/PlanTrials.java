@@ -103,7 +103,9 @@ final class PlanTrials {
                 made.add(result);
             }
         }
-        restarted.replaceAll(result -> result.withoutFailuresOf(made));
+        // A neighbor's file has an override of its own, which the same refusal has to name.
+        restarted.replaceAll(result ->
+                result.trial().checksNeighborsFile() ? result : result.withoutFailuresOf(made));
         found.addAll(RestartedFiles.checks(restarted, plan));
         made.addAll(restarted);
         if (found.stream().noneMatch(c -> c.fails() && !approval.accepted().contains(c.code()))) {

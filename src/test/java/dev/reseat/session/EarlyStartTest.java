@@ -279,7 +279,7 @@ class EarlyStartTest {
                         .getFirst()
                         .text();
 
-        assertTrue(first.startsWith("The standbys have restarted all their plugins"), first);
+        assertTrue(first.startsWith("The restart of the other plugins may be the cause"), first);
     }
 
     @Test

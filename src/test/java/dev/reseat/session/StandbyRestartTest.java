@@ -108,7 +108,7 @@ class StandbyRestartTest {
                 site.refusal(),
                 "other/",
                 "on bao-2 the file of other v0.3.0",
-                "Put the registered build back");
+                "Put the registered build");
 
         cluster.mendFiles();
         assertTrue(site.succeeds(site.move("docs/")));
@@ -175,6 +175,27 @@ class StandbyRestartTest {
                 site.refusal(),
                 "the reload of other/",
                 "other v0.3.0 doesn’t start on bao-1, bao-2");
+    }
+
+    /// The window accepts only the overrides of the newest refusal.
+    @Test
+    void aWaitingRebuildWithAWrongFileNamesAllItsOverridesAtOnce() throws Exception {
+        cluster.register("other", OTHER_REBUILT).spoil("other", OTHER, Fault.OVERWRITTEN, STANDBYS);
+
+        assertEquals(Optional.empty(), site.send(site.move("docs/")));
+        assertHas(site.refusal(), "doesn’t start on", "No trial shows", "Put the registered build");
+        assertTrue(
+                site.send(site.move("docs/"), FAILS_ON_NODE, CLUSTER_MAY_STOP, STANDBY_MAY_RESTART)
+                        .isPresent());
+    }
+
+    @Test
+    void aLaterStandbyThatHasKeptTheOldBuildIsTriedBeforeItsReload() throws Exception {
+        cluster.upgradeStandbys("2.7.4");
+        cluster.spoil("docs", NEW, Fault.EXITS, STANDBYS);
+        assertTrue(site.succeeds(site.move("docs/")));
+
+        assertEquals(Optional.empty(), site.send(at(site.choice(null, false, "docs/"), NODES)));
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.reseat.reload.ExpectedBuild;
 import dev.reseat.reload.PlannedMount;
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.RestartedMounts;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.Mount;
 import dev.reseat.vault.plugins.MountLocation;

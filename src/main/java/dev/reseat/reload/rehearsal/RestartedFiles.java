@@ -108,18 +108,16 @@ public final class RestartedFiles {
         String where = Plurals.some(nodes);
         String why = "on %s the file of %s %s".formatted(where, trial.change().fullName(), fault);
         String cure =
-                "Put the registered build back in %s on %s: it must have the sha256 %s…, and the server must be able to execute it."
+                "Put the registered build (sha256 %3$s…) back in its file%1$s on %2$s, and let the server execute it."
                         .formatted(
-                                trial.file().map("the file "::concat).orElse("its file"),
+                                trial.file().map(" “%s”"::formatted).orElse(""),
                                 where,
                                 trial.change().to().shortSha());
         return new TrialFailure(
                 Check.Code.STANDBY_MAY_RESTART,
                 nodes,
                 CoreRestartChecks.harm(trial.neighbors(), why),
-                List.of(
-                        cure,
-                        "Until then, don’t restart a node, because that starts this file too."));
+                List.of(cure, "Check the other nodes too, and restart none before that is done."));
     }
 
     private static String fault(String words) {

@@ -441,6 +441,24 @@ class TrialRequestsTest {
     }
 
     @Test
+    void aStandbyThatLeavesACheckUnansweredGetsNoFurtherOne() {
+        cluster.intercepts((node, _) ->
+                Optional.of(node.equals("bao-2") ? GATEWAY_GAVE_UP : failedStart(ENDED)));
+        Trial check =
+                Trial.ofRestartedFile(
+                        PluginChange.of(plan).getFirst(),
+                        Optional.of("docs"),
+                        plan.nodes().subList(1, 3),
+                        List.of("docs/"));
+
+        List<Check> checks =
+                RestartedFiles.checks(runner.run(plan, List.of(check, check, check)), plan);
+
+        assertEquals(3 + 1, sent("POST", COPIES).size());
+        assertEquals(Check.Code.TRIAL_OPEN, checks.getFirst().code());
+    }
+
+    @Test
     void aStandbyWithoutACubbyholeGetsTheCheckOfItsFileAndNoMount() {
         withoutCubbyholeLastFileSays("fork/exec /plugins/docs: permission denied");
 

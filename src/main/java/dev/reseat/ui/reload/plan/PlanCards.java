@@ -210,16 +210,18 @@ public final class PlanCards {
                 alarming
                         ? Messages.text("reload.trial.skip")
                         : Messages.text("reload.action.anyway");
+        String otherwise = Messages.text("reload.trial.without");
         if (unclear) {
             label = Messages.text("reload.trial.healthy");
+            otherwise = Messages.text("reload.trial.question");
+        } else if (failures.stream()
+                .allMatch(f -> f.override() == Check.Code.STANDBY_MAY_RESTART)) {
+            label = Messages.text("reload.action.anyway");
+            otherwise = Messages.text("reload.trial.pause");
         }
         return card.with(TextLine.step(Messages.text("reload.trial.again", again)))
                 .with(lines(open, c -> TextLine.muted(c.text())))
-                .with(
-                        TextLine.plain(
-                                unclear
-                                        ? Messages.text("reload.trial.question")
-                                        : Messages.text("reload.trial.without")))
+                .with(TextLine.plain(otherwise))
                 .with(
                         Action.plain(
                                 "reload-trial-anyway",

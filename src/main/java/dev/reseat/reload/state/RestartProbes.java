@@ -1,15 +1,13 @@
-package dev.reseat.reload.execute;
+package dev.reseat.reload.state;
 
 import dev.reseat.reload.PlannedNode;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;
-import dev.reseat.vault.Cluster;
 import dev.reseat.vault.plugins.MountLocation;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.ExternalMounts.Row;
 import dev.reseat.vault.snapshot.NodeRole;
-import java.time.Instant;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
@@ -19,15 +17,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Selects the mounts to probe in a run that spreads. Its standbys restart all their plugins, and no check shows beforehand that a
 /// running program can't start any more. So one mount of each program stands for the others: before the run, after its first change,
 /// and at its end.
-final class RestartProbes {
+public final class RestartProbes {
     private final ReloadPlan plan;
-    private final Cluster cluster;
+    private final Supplier<ExternalMounts> lists;
+    private final Set<MountLocation> down;
 
     /// The numbers of the steps that are the first to change one of their mounts. The others are a standby's turn.
     private final BitSet spreading = new BitSet();
@@ -37,9 +37,12 @@ final class RestartProbes {
     /// @param gaps a clause for each list that couldn't be read, although the token has the right
     private record Sample(List<MountLocation> mounts, List<String> gaps) {}
 
-    RestartProbes(ReloadPlan plan, Cluster cluster) {
+    /// @param down as read before the run began
+    /// @param lists reads the mounts of all nodes; asked only if the run has a standby to probe
+    public RestartProbes(ReloadPlan plan, List<Row> down, Supplier<ExternalMounts> lists) {
         this.plan = plan;
-        this.cluster = cluster;
+        this.lists = lists;
+        this.down = down.stream().map(Row::mount).collect(Collectors.toSet());
         BitSet reloaded = new BitSet();
         for (Step step : plan.steps()) {
             boolean first =
@@ -51,19 +54,20 @@ final class RestartProbes {
     }
 
     /// Returns true if the standbys follow a step.
-    boolean spreads(Step step) {
+    public boolean spreads(Step step) {
         return spreading.get(step.number());
     }
 
     /// Adds the sample to the mounts that a node gets probes for before the run.
-    Collection<MountLocation> before(PlannedNode node, List<MountLocation> neighbors) {
+    public Collection<MountLocation> before(PlannedNode node, List<MountLocation> neighbors) {
         return node.role() == NodeRole.ACTIVE ? neighbors : withSample(neighbors);
     }
 
     /// Selects what a node gets probes for after a step.
     ///
     /// @param neighbors the plan's own mounts, and those that may share their processes
-    Collection<MountLocation> after(Step step, PlannedNode node, List<MountLocation> neighbors) {
+    public Collection<MountLocation> after(
+            Step step, PlannedNode node, List<MountLocation> neighbors) {
         boolean last = step.number() == plan.steps().size() - 1;
         boolean standby = node.role() != NodeRole.ACTIVE;
         if (standby && last) {
@@ -82,8 +86,15 @@ final class RestartProbes {
                 : neighbors;
     }
 
+    /// Lets the next sample be read again if this one may lack programs.
+    public synchronized void dropIncomplete() {
+        if (!gaps().isEmpty()) {
+            sample = null;
+        }
+    }
+
     /// Says what the sample may lack, as clauses.
-    synchronized List<String> gaps() {
+    public synchronized List<String> gaps() {
         return sample == null ? List.of() : sample.gaps();
     }
 
@@ -111,13 +122,11 @@ final class RestartProbes {
         }
         Set<MountLocation> planned =
                 plan.mounts().stream().map(plan::locate).collect(Collectors.toSet());
-        Set<MountLocation> down =
-                cluster.knownDown(Instant.MAX).stream().map(Row::mount).collect(Collectors.toSet());
         BinaryOperator<MountLocation> better =
                 BinaryOperator.minBy(
                         Comparator.<MountLocation, Boolean>comparing(down::contains)
                                 .thenComparing(Comparator.naturalOrder()));
-        ExternalMounts external = cluster.readExternalMounts();
+        ExternalMounts external = lists.get();
         Map<Program, MountLocation> chosen = new HashMap<>();
         for (Row row : external.rows()) {
             MountLocation mount = row.mount();
