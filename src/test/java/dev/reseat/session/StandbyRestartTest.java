@@ -272,7 +272,7 @@ class StandbyRestartTest {
 
         assertTrue(site.succeeds(site.move("docs/", "wiki/")));
         assertEquals(
-                3 * STANDBYS.size(),
+                3L * STANDBYS.size(),
                 cluster.probed().stream().filter(mount -> mount.startsWith("other")).count(),
                 "before the run, after its first change, and at its end");
     }
