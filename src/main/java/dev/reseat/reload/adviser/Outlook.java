@@ -4,6 +4,7 @@ import dev.reseat.reload.ConnectionResult;
 import dev.reseat.reload.Verdict;
 import dev.reseat.reload.memory.FollowUp;
 import dev.reseat.reload.memory.NextStep.Kind;
+import dev.reseat.reload.memory.RunFailures;
 import dev.reseat.reload.state.ConnectionResults;
 import dev.reseat.reload.state.PendingVersions;
 import dev.reseat.vault.answer.Probe;
@@ -89,7 +90,10 @@ record Outlook(Situation s, List<TriedStep> tried) {
 
     /// Returns true if the version is hopeless or still lacks its file, if harm is left that no repair mends, or if the user has begun to go back.
     boolean needsWayBack() {
-        boolean unrepaired = connectionsUnanswered() || down() || (held() && leftSet());
+        boolean unrepaired =
+                connectionsUnanswered()
+                        || (down() && !onlyRestartedElsewhere())
+                        || (held() && leftSet());
         return hopeless()
                 || causeStays().isPresent()
                 || (unrepaired && !connectionsDown())
@@ -151,6 +155,15 @@ record Outlook(Situation s, List<TriedStep> tried) {
 
     private boolean down() {
         return s.damage().places().stream().anyMatch(p -> !Probe.Down.tainted(p.words()));
+    }
+
+    /// Returns true if only the standbys' restart has taken mounts down, in other namespaces. A way back would restart them again,
+    /// and mend nothing.
+    private boolean onlyRestartedElsewhere() {
+        return s.damage().mounts().stream().noneMatch(m -> m.namespace().equals(s.here()))
+                && s.lastRun()
+                        .filter(run -> new RunFailures(run, s.damage()).suspectsRestart())
+                        .isPresent();
     }
 
     private boolean held() {
