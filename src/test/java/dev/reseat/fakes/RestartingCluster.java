@@ -1,5 +1,6 @@
 package dev.reseat.fakes;
 
+import dev.reseat.vault.Cluster;
 import dev.reseat.vault.address.Namespace;
 import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.answer.Answer;
@@ -74,8 +75,10 @@ public final class RestartingCluster extends PartialCluster {
     private final Set<Place> down = new HashSet<>();
     private final Map<File, Fault> faults = new HashMap<>();
     private final Map<String, String> versions = new HashMap<>();
+    private final Set<String> inChild = new HashSet<>();
     private final Set<String> unmigrated = new HashSet<>();
     private final Set<Place> uninitialized = new HashSet<>();
+    private final Set<Place> failsOnce = new HashSet<>();
     private final List<String> changes = new ArrayList<>();
     private final List<String> checkedFiles = new ArrayList<>();
     private final List<String> probed = new ArrayList<>();
@@ -112,6 +115,17 @@ public final class RestartingCluster extends PartialCluster {
 
     public synchronized void mendFiles() {
         faults.clear();
+    }
+
+    /// Puts a mount into the namespace `team`.
+    public synchronized void moveToChild(String mount) {
+        inChild.add(mount);
+    }
+
+    /// No two namespaces have the same path.
+    @Override
+    public Cluster in(Namespace other) {
+        return this;
     }
 
     public synchronized void takeDown(String mount, List<String> nodes) {
@@ -281,6 +295,7 @@ public final class RestartingCluster extends PartialCluster {
         List<Answer.Item> failed = new ArrayList<>();
         for (String mount : mounts) {
             Place place = new Place(node, mount);
+            endProcessOf(place);
             start(place).ifPresent(error -> failed.add(new Answer.Item(mount, error)));
             if (node.equals(ACTIVE) && !down.contains(place)) {
                 spread(mount);
@@ -289,6 +304,14 @@ public final class RestartingCluster extends PartialCluster {
         return failed.isEmpty()
                 ? RecordedCalls.DONE
                 : new Answer.Failed(400, "errors occurred", failed);
+    }
+
+    /// The neighbors start again at their next request, which gets the error of an initialization that fails.
+    private void endProcessOf(Place reloaded) {
+        uninitialized.stream()
+                .filter(p -> p.node().equals(reloaded.node()) && runs(p).equals(runs(reloaded)))
+                .forEach(failsOnce::add);
+        failsOnce.remove(reloaded);
     }
 
     private static String name(NodeAddress address) {
@@ -304,6 +327,9 @@ public final class RestartingCluster extends PartialCluster {
     @Override
     public synchronized Probe probe(NodeAddress node, MountPath mount) {
         probed.add(mount.value());
+        if (failsOnce.remove(new Place(name(node), mount.value()))) {
+            return new Probe.Down(500, "cannot write to readonly storage");
+        }
         return down.contains(new Place(name(node), mount.value()))
                 ? RecordedCalls.DOWN
                 : RecordedCalls.SERVES;
@@ -338,7 +364,9 @@ public final class RestartingCluster extends PartialCluster {
     private Row row(Place place) {
         return new Row(
                 Example.address(place.node()),
-                new MountLocation(Namespace.ROOT, new MountPath(place.mount())),
+                new MountLocation(
+                        inChild.contains(place.mount()) ? new Namespace("team") : Namespace.ROOT,
+                        new MountPath(place.mount())),
                 plugin(place.mount()),
                 runs(place),
                 down.contains(place) ? "backend is nil" : "",
@@ -378,6 +406,7 @@ public final class RestartingCluster extends PartialCluster {
     public synchronized void read(Consumer<ClusterSnapshot> partly) {
         List<Mount> mounts =
                 plugins.keySet().stream()
+                        .filter(path -> !inChild.contains(path))
                         .map(path ->
                                 Example.mount(
                                         path,

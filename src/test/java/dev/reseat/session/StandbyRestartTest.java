@@ -23,6 +23,8 @@ import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.adviser.ManualStep;
+import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.memory.NextStep;
 import dev.reseat.reload.memory.RunFailures;
 import dev.reseat.reload.state.Damage;
@@ -259,6 +261,22 @@ class StandbyRestartTest {
     }
 
     @Test
+    void aMountOfAnotherNamespaceCountsTooAndItsRepairComesBeforeAnyWayBack() throws Exception {
+        cluster.moveToChild("other/");
+        cluster.spoil("other", OTHER, Fault.OVERWRITTEN, STANDBYS);
+        assertEquals(Optional.empty(), site.send(site.move("docs/")));
+        assertHas(site.refusal(), "team/other/");
+
+        cluster.spoil("other", OTHER, Fault.EXITS, STANDBYS);
+        ReloadRun run = site.send(site.move("docs/")).orElseThrow();
+
+        Session session = site.session();
+        NextSteps next = CheckedRun.of(session, run, true).next(session);
+        assertEquals(Optional.empty(), next.recommended());
+        assertEquals(List.of(ManualStep.Kind.RELOAD_ELSEWHERE), AdvisedCluster.kinds(next.first()));
+    }
+
+    @Test
     void anOlderOutageStopsNothing() throws Exception {
         cluster.spoil("other", OTHER, Fault.OVERWRITTEN, STANDBYS);
         cluster.takeDown("other/", STANDBYS);
@@ -291,6 +309,18 @@ class StandbyRestartTest {
                         "reload docs/ at bao-2",
                         "set wiki/"),
                 cluster.changes().subList(0, 5));
+    }
+
+    @Test
+    void aStartThatFailsBeforeAMountsTurnIsForgottenAfterIt() throws Exception {
+        cluster.register("docs", Example.build(OLD.version(), "ab".repeat(32)));
+        Stream.of("docs/", "wiki/").forEach(cluster::migrate);
+
+        ReloadRun run = site.send(site.choice(null, false, "docs/", "wiki/")).orElseThrow();
+
+        assertTrue(CheckedRun.done(run));
+        assertEquals(Set.of(), cluster.uninitialized());
+        assertEquals(List.of(), run.otherMounts().halfStarted());
     }
 
     @Test

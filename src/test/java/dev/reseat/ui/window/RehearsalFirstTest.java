@@ -434,6 +434,10 @@ class RehearsalFirstTest {
                     plan(
                             setBack("docs-2")
                                     .withTraits(Example.BAO_2_7_1)
+                                    .withNodes(
+                                            Example.snapshot(
+                                                            Example.BAO_2_7_1, List.of(), List.of())
+                                                    .nodes())
                                     .withRights(Example.known(Trials.all())));
             window.runs.trying(Trials.of(window.plan(), _ -> new CannotTell("it didn’t answer")));
             window.press("#reload-review").arrange();
