@@ -330,14 +330,6 @@ public final class FakeCluster extends PartialCluster {
     }
 
     @Override
-    public boolean holdsReload() {
-        return false;
-    }
-
-    @Override
-    public void awaitReloads() {}
-
-    @Override
     public void close() {
         closed = true;
     }

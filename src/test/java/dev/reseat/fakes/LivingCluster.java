@@ -1040,11 +1040,6 @@ public final class LivingCluster extends PartialCluster {
     }
 
     @Override
-    public Namespace namespace() {
-        return Namespace.ROOT;
-    }
-
-    @Override
     public synchronized void read(Consumer<ClusterSnapshot> partly) {
         ClusterSnapshot whole = snapshot();
         partly.accept(
@@ -1052,18 +1047,4 @@ public final class LivingCluster extends PartialCluster {
                         ? whole.withSecrets(withToken(List.of())).withAuths(withToken(List.of()))
                         : whole);
     }
-
-    @Override
-    public void clearCaches() {}
-
-    @Override
-    public boolean holdsReload() {
-        return false;
-    }
-
-    @Override
-    public void awaitReloads() {}
-
-    @Override
-    public void close() {}
 }

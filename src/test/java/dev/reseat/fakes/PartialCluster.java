@@ -148,6 +148,25 @@ abstract class PartialCluster implements Cluster {
     }
 
     @Override
+    public boolean holdsReload() {
+        return false;
+    }
+
+    @Override
+    public void awaitReloads() {}
+
+    @Override
+    public void clearCaches() {}
+
+    @Override
+    public void close() {}
+
+    @Override
+    public Namespace namespace() {
+        return Namespace.ROOT;
+    }
+
+    @Override
     public Part<NamespaceTree> namespaces() {
         throw unexpected();
     }

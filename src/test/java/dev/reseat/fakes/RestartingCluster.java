@@ -441,23 +441,4 @@ public final class RestartingCluster extends PartialCluster {
     public NodeAddress entry() {
         return Plans.CONNECTION.address();
     }
-
-    @Override
-    public Namespace namespace() {
-        return Namespace.ROOT;
-    }
-
-    @Override
-    public void clearCaches() {}
-
-    @Override
-    public boolean holdsReload() {
-        return false;
-    }
-
-    @Override
-    public void awaitReloads() {}
-
-    @Override
-    public void close() {}
 }
