@@ -14,11 +14,13 @@ import dev.reseat.reload.ReloadChoice;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadScope;
 import dev.reseat.reload.ReloadTarget;
+import dev.reseat.reload.plan.CoreRestartChecks;
 import dev.reseat.reload.plan.Planner;
 import dev.reseat.reload.rehearsal.RehearsalResult;
 import dev.reseat.reload.rehearsal.RehearsalResult.Missing;
 import dev.reseat.reload.rehearsal.RehearsalResult.Starts;
 import dev.reseat.reload.rehearsal.StartText;
+import dev.reseat.reload.rehearsal.TrialFailure;
 import dev.reseat.reload.shell.CopyScript;
 import dev.reseat.session.RehearsedVersions;
 import dev.reseat.ui.kit.card.Action;
@@ -132,6 +134,26 @@ class PlanCardsTest {
         assertFalse(texts.contains(standing), "true of every plan here");
         assertTrue(texts(PlanCards.passed(plan, List.of())).contains(standing));
         assertTrue(texts(PlanCards.confirmation(plan, false).getLast()).contains(standing));
+    }
+
+    /// The card stands below the plan's own mounts, and pausing their clients saves no standby.
+    @Test
+    void theRefusalForAnotherPluginsFileSaysWhoseClientsToPause() {
+        TrialFailure failure =
+                new TrialFailure(
+                        Check.Code.STANDBY_MAY_RESTART,
+                        List.of("bao-1"),
+                        CoreRestartChecks.harm(List.of("other/"), "its file is missing"),
+                        List.of());
+        ReloadPlan plan = Plans.nodeByNode(Example.BAO_2_7, 1);
+
+        List<String> texts =
+                texts(PlanCards.failedTrial(plan, List.of(failure), "Move", false, () -> {}));
+
+        assertTrue(texts.getFirst().contains("other/ may stay down"), texts::toString);
+        assertEquals(
+                "Or pause the clients that write to each mount that may stay down, and go on.",
+                texts.getLast());
     }
 
     @Test
