@@ -9,6 +9,7 @@ import dev.reseat.fakes.RestartingCluster;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.ReloadTarget;
 import dev.reseat.reload.SecretValues;
@@ -36,6 +37,7 @@ final class RestartingSite {
     final RestartingCluster cluster;
     final FakeClock clock = new FakeClock();
     private final List<ReloadRun> runs = new ArrayList<>();
+    private MemoryJournal journal = new MemoryJournal();
     private String refusal = "";
 
     RestartingSite(ServerTraits traits) {
@@ -100,8 +102,9 @@ final class RestartingSite {
             refusal = refused.why();
             return Optional.empty();
         }
+        journal = new MemoryJournal();
         RunExecution running =
-                new Runner(cluster, new MemoryJournal(), clock, clock.threads())
+                new Runner(cluster, journal, clock, clock.threads())
                         .start(fake.started().getFirst(), SecretValues.NONE, _ -> {});
         running.awaitEnd();
         runs.add(running.progress().run());
@@ -112,6 +115,11 @@ final class RestartingSite {
     /// Returns true if a choice is sent, and its command would end with 0.
     boolean succeeds(ReloadChoice choice, Check.Code... accepted) throws Exception {
         return send(choice, accepted).filter(CheckedRun::done).isPresent();
+    }
+
+    /// The events of the newest run.
+    List<ReloadEvent> events() {
+        return journal.events();
     }
 
     /// The sentences of the newest refusal.

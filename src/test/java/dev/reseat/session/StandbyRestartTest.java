@@ -13,6 +13,7 @@ import static dev.reseat.session.RestartingSite.OTHER;
 import static dev.reseat.session.RestartingSite.OTHER_REBUILT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.reseat.fakes.Example;
@@ -22,16 +23,21 @@ import dev.reseat.fakes.Trials;
 import dev.reseat.reload.Check;
 import dev.reseat.reload.Pace;
 import dev.reseat.reload.ReloadChoice;
+import dev.reseat.reload.ReloadEvent;
 import dev.reseat.reload.ReloadPlan;
+import dev.reseat.reload.Verdict;
 import dev.reseat.reload.adviser.ManualStep;
 import dev.reseat.reload.adviser.NextSteps;
 import dev.reseat.reload.memory.NextStep;
 import dev.reseat.reload.memory.RunFailures;
+import dev.reseat.reload.state.CellState;
 import dev.reseat.reload.state.Damage;
 import dev.reseat.reload.state.ReloadRun;
 import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.Capabilities;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -321,6 +327,41 @@ class StandbyRestartTest {
         assertTrue(CheckedRun.done(run));
         assertEquals(Set.of(), cluster.uninitialized());
         assertEquals(List.of(), run.otherMounts().halfStarted());
+    }
+
+    @Test
+    void aRebuildIsVerifiedOnTheStandbysThatStartItBeforeTheirTurn() throws Exception {
+        cluster.register("docs", Example.build(OLD.version(), "ab".repeat(32)));
+
+        ReloadRun run = site.send(site.choice(null, false, "docs/", "wiki/")).orElseThrow();
+
+        assertEquals(Verdict.Word.VERIFIED, run.verdict().orElseThrow().word());
+        assertEquals(
+                Collections.nCopies(6, OLD),
+                run.placedCells().map(placed -> placed.cell().before()).toList());
+    }
+
+    @Test
+    void aStandbyThatHadTheRebuildBeforeTheRunProvesNothing() throws Exception {
+        cluster.register("other", OTHER_REBUILT);
+        assertTrue(site.succeeds(site.move("docs/")), "which restarts other/ on the standbys");
+
+        ReloadRun run = site.send(site.choice(null, false, "other/")).orElseThrow();
+
+        assertEquals(Verdict.Detail.PARTLY_VERIFIED, run.verdict().orElseThrow().detail());
+    }
+
+    @Test
+    void aRebuildThatEarlierRulesHaveJudgedKeepsItsCells() throws Exception {
+        cluster.register("other", OTHER_REBUILT);
+        ReloadRun run = site.send(site.choice(null, false, "other/")).orElseThrow();
+        List<ReloadEvent> events = new ArrayList<>(site.events());
+        ReloadEvent.Closed end = (ReloadEvent.Closed) events.removeLast();
+        events.add(new ReloadEvent.Closed(end.number(), end.at(), end.verdict(), 16));
+
+        assertInstanceOf(
+                CellState.Unverified.class,
+                ReloadRun.of(run.plan(), events).cells().at(0, 1).state());
     }
 
     @Test

@@ -1,9 +1,12 @@
 package dev.reseat.reload.state;
 
 import dev.reseat.reload.PlannedNode;
+import dev.reseat.reload.ReloadEvent.CellRef;
 import dev.reseat.reload.ReloadPlan;
 import dev.reseat.reload.Step;
+import dev.reseat.vault.address.NodeAddress;
 import dev.reseat.vault.plugins.MountLocation;
+import dev.reseat.vault.plugins.PluginBuild;
 import dev.reseat.vault.plugins.PluginType;
 import dev.reseat.vault.snapshot.ExternalMounts;
 import dev.reseat.vault.snapshot.ExternalMounts.Row;
@@ -12,6 +15,7 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,7 +39,8 @@ public final class RestartProbes {
     private @Nullable Sample sample;
 
     /// @param gaps a clause for each list that couldn't be read, although the token has the right
-    private record Sample(List<MountLocation> mounts, List<String> gaps) {}
+    /// @param rows those that it was drawn from
+    private record Sample(List<MountLocation> mounts, List<String> gaps, List<Row> rows) {}
 
     /// @param down as read before the run began
     /// @param lists reads the mounts of all nodes; asked only if the run has a standby to probe
@@ -61,6 +66,39 @@ public final class RestartProbes {
     /// Adds the sample to the mounts that a node gets probes for before the run.
     public Collection<MountLocation> before(PlannedNode node, List<MountLocation> neighbors) {
         return node.role() == NodeRole.ACTIVE ? neighbors : withSample(neighbors);
+    }
+
+    /// Returns true if a standby starts a mount's new binary with the active node, although no version is set.
+    static boolean rebuildsEarly(ReloadPlan plan, CellRef place) {
+        return plan.choice().version() == null
+                && plan.traits().changeRestartsStandbys()
+                && plan.mounts().get(place.mount()).changes()
+                && plan.nodes().get(place.node()).role() != NodeRole.ACTIVE;
+    }
+
+    /// Returns the builds that the sample's lists show for such cells. At their own turn, the standbys have the new one already.
+    public synchronized Map<CellRef, PluginBuild> buildsBefore() {
+        record Place(NodeAddress node, MountLocation mount) {}
+        Map<Place, PluginBuild> listed = new HashMap<>();
+        if (sample != null) {
+            sample.rows().forEach(r -> listed.put(new Place(r.node(), r.mount()), r.running()));
+        }
+        Map<CellRef, PluginBuild> builds = new LinkedHashMap<>();
+        for (Step step : plan.steps()) {
+            for (int node : step.nodes()) {
+                PlannedNode at = plan.nodes().get(node);
+                for (int mount : step.mounts()) {
+                    CellRef cell = new CellRef(mount, node);
+                    PluginBuild build =
+                            listed.get(
+                                    new Place(at.asked(), plan.locate(plan.mounts().get(mount))));
+                    if (build != null && at.unseen() == null && rebuildsEarly(plan, cell)) {
+                        builds.put(cell, build);
+                    }
+                }
+            }
+        }
+        return builds;
     }
 
     /// Selects what a node gets probes for after a step.
@@ -118,7 +156,7 @@ public final class RestartProbes {
         record Program(PluginType type, String plugin, String version, boolean planned) {}
         if (plan.reached().stream()
                 .noneMatch(n -> n.role() != NodeRole.ACTIVE && n.unseen() == null)) {
-            return new Sample(List.of(), List.of());
+            return new Sample(List.of(), List.of(), List.of());
         }
         Set<MountLocation> planned =
                 plan.mounts().stream().map(plan::locate).collect(Collectors.toSet());
@@ -142,6 +180,7 @@ public final class RestartProbes {
                 List.copyOf(chosen.values()),
                 external.gaps().stream()
                         .filter(gap -> !external.forbidden().contains(gap))
-                        .toList());
+                        .toList(),
+                external.rows());
     }
 }

@@ -33,9 +33,7 @@ final class RunFold {
             case ReloadEvent.Read e -> {
                 Cell old = run.cells().at(e.place());
                 yield cell(
-                        e.place(),
-                        begun(e.place()) ? old.withSeen(e.build()) : before(old, e.build()),
-                        e);
+                        e.place(), begun(e.place()) ? old.withSeen(e.build()) : before(old, e), e);
             }
             case ReloadEvent.NotRead e ->
                     cell(e.place(), run.cells().at(e.place()).withTrouble(e), e);
@@ -207,10 +205,15 @@ final class RunFold {
     }
 
     /// If a version is set first, standbys can start it before the reload: OpenBao 2.7.1 does, and 2.7.2 where
-    /// a failure has just restarted its core. So the first reading and the first probe count.
-    private Cell before(Cell old, PluginBuild seen) {
+    /// a failure has just restarted its core. So the first reading and the first probe count. So does the first
+    /// reading of a rebuild that spreads.
+    private Cell before(Cell old, ReloadEvent.Read read) {
         PluginBuild first = old.before();
-        return old.withBefore(first == null || plan.choice().version() == null ? seen : first);
+        boolean early =
+                plan.choice().version() != null
+                        || (run.rules().seesEarlyRebuild()
+                                && RestartProbes.rebuildsEarly(plan, read.place()));
+        return old.withBefore(first != null && early ? first : read.build());
     }
 
     private Cell before(Cell old, Probe probe) {
