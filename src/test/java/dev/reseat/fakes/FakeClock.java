@@ -1,6 +1,7 @@
 package dev.reseat.fakes;
 
 import dev.reseat.reload.execute.RunClock;
+import dev.reseat.servers.Await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,10 +26,21 @@ public final class FakeClock implements RunClock {
 
     private static final class Task {
         private final @Nullable Task parent;
+        private final Thread starter = Thread.currentThread();
+        private volatile boolean siblingsBegun;
         private int children;
 
         Task(@Nullable Task parent) {
             this.parent = parent;
+        }
+
+        /// A thread may start more tasks until it waits or ends.
+        boolean siblingsBegun() {
+            Thread.State state = starter.getState();
+            if (state != Thread.State.RUNNABLE && state != Thread.State.BLOCKED) {
+                siblingsBegun = true;
+            }
+            return siblingsBegun;
         }
     }
 
@@ -48,7 +60,18 @@ public final class FakeClock implements RunClock {
     }
 
     @Override
-    public synchronized void pause(Duration time) {
+    public void pause(Duration time) {
+        for (Task task = current(); task != null; task = task.parent) {
+            Await.until("the thread that has started a task waits", task::siblingsBegun);
+        }
+        waitFor(time);
+    }
+
+    private synchronized @Nullable Task current() {
+        return tasks.get(Thread.currentThread());
+    }
+
+    private synchronized void waitFor(Duration time) {
         Instant until = now.plus(time);
         waiting.add(until);
         passIfAllWait();
@@ -79,7 +102,7 @@ public final class FakeClock implements RunClock {
     }
 
     private synchronized void begin(Thread thread) {
-        Task parent = tasks.get(Thread.currentThread());
+        Task parent = current();
         if (parent != null) {
             parent.children++;
         }
