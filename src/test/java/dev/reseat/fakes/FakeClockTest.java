@@ -2,6 +2,7 @@ package dev.reseat.fakes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.reseat.servers.Await;
 import dev.reseat.wave.Wave;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
@@ -13,46 +14,64 @@ class FakeClockTest {
 
     private final FakeClock clock = new FakeClock();
     private final AtomicReference<Thread> early = new AtomicReference<>();
+    private final Object gate = new Object();
 
     private void pauseEarly() {
         early.set(Thread.currentThread());
         clock.pause(PAUSE);
     }
 
-    /// Runs a task, and stays busy until [#pauseEarly()] can't go on. Only then does it start a second pause.
-    private void runWithLateSibling(Runnable first) {
+    private boolean earlyTaskRests() {
+        Thread thread = early.get();
+        return thread != null && thread.getState() != Thread.State.RUNNABLE;
+    }
+
+    private void startBoth(Runnable first) {
         try (Wave wave = new Wave(clock.threads())) {
             wave.run(first);
-            while (early.get() == null || early.get().getState() == Thread.State.RUNNABLE) {
-                Thread.yield();
+            synchronized (gate) {
+                wave.run(() -> clock.pause(PAUSE));
             }
-            wave.run(() -> clock.pause(PAUSE));
         }
     }
 
-    private void asTask(Runnable task) {
+    /// Lets a task start two others, and holds it up between them.
+    private void startBothInTask(Runnable first) {
         try (Wave wave = new Wave(clock.threads())) {
-            wave.run(task);
+            synchronized (gate) {
+                wave.run(() -> startBoth(first));
+                Await.until("the early task rests", this::earlyTaskRests);
+            }
         }
     }
 
     @Test
     void noTimePassesWhileTheTestStartsTasks() {
-        runWithLateSibling(this::pauseEarly);
+        try (Wave wave = new Wave(clock.threads())) {
+            wave.run(this::pauseEarly);
+            while (!earlyTaskRests()) {
+                Thread.onSpinWait();
+            }
+            wave.run(() -> clock.pause(PAUSE));
+        }
 
         assertEquals(PAUSE, clock.elapsed());
     }
 
     @Test
     void norWhileATaskStartsOthers() {
-        asTask(() -> runWithLateSibling(this::pauseEarly));
+        startBothInTask(this::pauseEarly);
 
         assertEquals(PAUSE, clock.elapsed());
     }
 
     @Test
     void norIfTheFirstLeavesItsPauseToAnotherTask() {
-        asTask(() -> runWithLateSibling(() -> asTask(this::pauseEarly)));
+        startBothInTask(() -> {
+            try (Wave wave = new Wave(clock.threads())) {
+                wave.run(this::pauseEarly);
+            }
+        });
 
         assertEquals(PAUSE, clock.elapsed());
     }
